@@ -5,10 +5,12 @@ import io.berth.client.transport.ClusterLink;
 import io.berth.client.transport.ClusterLinkContext;
 import io.berth.client.transport.ClusterLinkHandler;
 import io.berth.client.transport.Login;
+import io.berth.config.IngressEndpoints;
 import io.berth.schemas.protocol.AdminResultDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.OnBehalfOfEncoder;
 import io.berth.schemas.protocol.RejectReason;
+import io.berth.tls.ClusterTls;
 import io.berth.transport.WaitingIdleStrategy;
 import java.nio.ByteOrder;
 import java.security.SecureRandom;
@@ -30,6 +32,7 @@ final class AdminLink implements AdminChannel {
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final SystemNanoClock clock = SystemNanoClock.INSTANCE;
+    private final String ingress;
     private final ClientDriver driver;
     private final IdleStrategy idle;
     private final ClusterLink link;
@@ -50,6 +53,7 @@ final class AdminLink implements AdminChannel {
             final String aeronDirectoryName,
             final AdminAnswers answers) {
         this.answers = answers;
+        ingress = cluster.ingress();
         driver = ClientDriver.launch(aeronDirectoryName, cluster.ingress(), true, error -> {});
         idle = driver.newPeersStrategy(this::longestWaitNs);
         try {
@@ -205,7 +209,8 @@ final class AdminLink implements AdminChannel {
                 + (link.lastFailure().isEmpty()
                         ? ""
                         : " (" + oneLine(link.lastFailure()).replace("ERROR - ", "") + ")")
-                + ": check that a majority of the nodes is running";
+                + ": check that a majority of the nodes is running"
+                + ClusterTls.adviceOnSilence(IngressEndpoints.addresses(ingress));
     }
 
     private static String oneLine(final String text) {

@@ -14,7 +14,9 @@ import io.berth.client.transport.PayloadConnections;
 import io.berth.client.transport.PeerLinks;
 import io.berth.client.transport.RunPublisher;
 import io.berth.client.transport.StreamPair;
+import io.berth.config.IngressEndpoints;
 import io.berth.schemas.payload.RunDecoder;
+import io.berth.tls.ClusterTls;
 import io.berth.transport.DriverRest;
 import io.berth.transport.DutyCycle;
 import org.agrona.CloseHelper;
@@ -296,7 +298,8 @@ final class ClientTransport implements ClientOutput, AutoCloseable {
         final String cause = balancer.lastFailure().lines().findFirst().orElse("");
         return "the client had no session with the nodes at "
                 + ctx.ingressEndpoints()
-                + (cause.isEmpty() ? "" : ": " + cause);
+                + (cause.isEmpty() ? "" : ": " + cause)
+                + ClusterTls.adviceOnSilence(IngressEndpoints.addresses(ctx.ingressEndpoints()));
     }
 
     @Override

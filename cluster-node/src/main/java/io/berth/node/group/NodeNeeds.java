@@ -3,6 +3,8 @@ package io.berth.node.group;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeProfile;
 import io.berth.node.member.NodeStartException;
+import io.berth.node.network.LinkPort;
+import io.berth.tls.LinkSettings;
 import io.berth.transport.DriverSetup;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -71,6 +73,10 @@ public record NodeNeeds(
                 configuration);
     }
 
+    public LinkSettings links() {
+        return configuration == null ? LinkSettings.OFF : configuration.access().tls().links();
+    }
+
     /** Returns the buffer size that each socket needs, in bytes. */
     public int socketBufferLength() {
         return DriverSetup.SOCKET_BUFFER_LENGTH;
@@ -88,7 +94,9 @@ public record NodeNeeds(
         }
         try {
             StartChecks.ports(configuration);
-            return Optional.empty();
+            return links().isOn()
+                    ? LinkPort.of(configuration.self().ingress()).whyNotFree()
+                    : Optional.empty();
         } catch (final NodeStartException problem) {
             return Optional.of(problem.getMessage());
         }

@@ -9,6 +9,8 @@ import io.berth.node.control.ControlServer;
 import io.berth.node.disk.ArchiveCatalog;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.NodeConfiguration;
+import io.berth.tls.ClusterTls;
+import io.berth.tls.LinkSettings;
 import io.berth.transport.DriverPorts;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.PathProbe;
@@ -67,7 +69,8 @@ public final class NetworkRoutes {
     }
 
     public void addTo(final ControlServer control) {
-        control.openRoute(PortList.PATH, request -> request.answer(listen().toFields()));
+        control.openRoute(
+                PortList.PATH, request -> request.answer(listen(request.remoteHost()).toFields()));
         control.openRoute(PEER, this::servePeer);
         control.openRoute(SESSION, this::serveSession);
     }
@@ -76,18 +79,28 @@ public final class NetworkRoutes {
         return Arrays.stream(member.endpoints()).map(endpoint -> endpoint[1]).toList();
     }
 
-    private synchronized PortList listen() throws IOException {
-        endpoints(configuration.self())
-                .forEach(endpoint -> DriverPorts.OF_PROCESS.standIn(PathTests.address(endpoint)));
-        if (responsePort == null || !DriverPorts.OF_PROCESS.standIn(responsePort)) {
-            responsePort = standInForResponses();
+    private LinkSettings links() {
+        return configuration.access().tls().links();
+    }
+
+    private synchronized PortList listen(final String caller) throws IOException {
+        if (!links().isRequired()) {
+            endpoints(configuration.self())
+                    .forEach(
+                            endpoint ->
+                                    DriverPorts.OF_PROCESS.standIn(PathTests.address(endpoint)));
+            if (responsePort == null || !DriverPorts.OF_PROCESS.standIn(responsePort)) {
+                responsePort = standInForResponses();
+            }
         }
         return new PortList(
                 configuration.nodeId(),
                 MemberEndpoints.format(configuration.members()),
                 responsePort == null ? 0 : responsePort.getPort(),
                 configuration.responsePorts().toString(),
-                frameLength());
+                frameLength(),
+                links(),
+                caller);
     }
 
     private InetSocketAddress standInForResponses() throws IOException {
@@ -152,6 +165,15 @@ public final class NetworkRoutes {
         final ControlChannel control = new ControlChannel(peer.ingress(), () -> null);
         try {
             final PortList ports = PortList.ask(control);
+            if (links().isOn() && ports.links().isOn()) {
+                paths.linkToNode(peer.ingress(), ClusterTls.of(List.of(peer.ingress())));
+            } else if (links().isRequired()
+                    && !PathTests.isExcepted(MemberEndpoints.host(peer.ingress()), links())) {
+                paths.lacksLinks();
+            }
+            if (links().isRequired() || ports.links().isRequired()) {
+                return paths.broken();
+            }
             // The event store has no sessions, and so does not use its ingress over UDP.
             final Map<String, String> targets =
                     PathTests.byPort(endpoints(peer).stream().skip(isNode ? 0 : 1).toList());
@@ -169,6 +191,12 @@ public final class NetworkRoutes {
     }
 
     private void serveSession(final ControlRequest request) throws IOException {
+        if (links().isRequired()) {
+            // Only the command of release 0.4 asks this.
+            throw new ControlException(
+                    ControlException.REFUSED,
+                    "it requires links and sends no UDP: upgrade this host to release 0.5");
+        }
         final long port = request.number("port");
         if (port < 1_024 || port > 65_535 || request.body(SESSION_BYTES).length < SESSION_BYTES) {
             throw new IOException(

@@ -2,9 +2,14 @@ package io.berth.node.network;
 
 import io.berth.concurrent.Await;
 import io.berth.node.member.MemberEndpoints;
+import io.berth.tls.ClusterTls;
+import io.berth.tls.LinkSettings;
+import io.berth.tls.ServerRole;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.PathProbe;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -14,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
 /** Tests paths from this host to one other, and describes each broken one in a line. */
@@ -21,7 +27,7 @@ public final class PathTests {
     private static final int ATTEMPTS = 8;
     private static final Duration ATTEMPT = Duration.ofMillis(300);
     private static final Duration POLL = Duration.ofMillis(5);
-    private static final int CONNECT_MS = 2_000;
+    static final int CONNECT_MS = 2_000;
 
     private final String from;
     private final String to;
@@ -69,8 +75,74 @@ public final class PathTests {
         return this;
     }
 
+    /** Returns whether a process that requires links still allows UDP with this host. */
+    public static boolean isExcepted(final String host, final LinkSettings links) {
+        final InetAddress address = new InetSocketAddress(host, 0).getAddress();
+        return address != null && links.except().contains(address);
+    }
+
+    /** Reports that the first process requires links, which the second does not have. */
+    PathTests lacksLinks() {
+        broken.add(
+                "%s requires links, but %s has them off or is older than 0.5: set %s there, or see docs/operate/encryption.md for exceptions"
+                        .formatted(from, to, LinkSettings.KEY));
+        return this;
+    }
+
+    /** Tests the port for links of the node or member with this ingress. */
+    public PathTests linkToNode(final String ingress, final ClusterTls tls) {
+        try {
+            LinkPort.of(ingress).handshake(tls, ServerRole.NODE);
+        } catch (final IOException failure) {
+            linkFailed(ingress, failure);
+        }
+        return this;
+    }
+
+    private void linkFailed(final String endpoint, final IOException failure) {
+        broken.add(
+                "TCP %s from %s to %s carries no link (%s): open the port, and check that %s is set there"
+                        .formatted(
+                                LinkPort.of(endpoint).port(),
+                                from,
+                                to,
+                                failure.getMessage(),
+                                LinkSettings.KEY));
+    }
+
+    /**
+     * Tests the ways by which a caller with these settings reaches a worker.
+     *
+     * @param notes receives a line if the worker may do without links, and seems to.
+     */
+    public PathTests worker(
+            final String name,
+            final String endpoint,
+            final LinkSettings links,
+            final ClusterTls tls,
+            final Consumer<String> notes)
+            throws IOException {
+        final LinkPort port = LinkPort.of(endpoint);
+        try {
+            if (links.isOn()) {
+                port.requireWorker(name, tls);
+            }
+        } catch (final IOException failure) {
+            if (links.isRequired()
+                    ? isExcepted(port.host(), links)
+                    : failure instanceof ConnectException) {
+                notes.accept(
+                        "%s accepts no link on TCP %s (%s), so its calls use UDP"
+                                .formatted(to, port.port(), failure.getMessage()));
+            } else {
+                linkFailed(endpoint, failure);
+            }
+        }
+        return links.isRequired() ? this : udpToWorker(endpoint);
+    }
+
     /** Tests a worker's port for payloads, and the next one, from which it responds. */
-    public PathTests worker(final String endpoint) throws IOException {
+    private PathTests udpToWorker(final String endpoint) throws IOException {
         return udp(
                 byPort(
                         List.of(

@@ -2,6 +2,7 @@ package io.berth.node.network;
 
 import io.berth.control.ControlChannel;
 import io.berth.control.Fields;
+import io.berth.tls.LinkSettings;
 import java.io.IOException;
 
 /**
@@ -12,9 +13,17 @@ import java.io.IOException;
  * @param responsePort one of its response ports, or 0 if none is free.
  * @param responsePorts the range of those, for messages.
  * @param frameLength the longest datagram that it exchanges with its group, in bytes.
+ * @param links whether it uses links, and its exceptions.
+ * @param caller the address from which the request came, or an empty string from release 0.4.
  */
 public record PortList(
-        int id, String members, int responsePort, String responsePorts, int frameLength) {
+        int id,
+        String members,
+        int responsePort,
+        String responsePorts,
+        int frameLength,
+        LinkSettings links,
+        String caller) {
     static final String PATH = "/network/ports";
     private static final int LIMIT_MS = 5_000;
 
@@ -26,7 +35,17 @@ public record PortList(
                 fields.text("members"),
                 (int) fields.number("responsePort"),
                 fields.text("responsePorts"),
-                (int) fields.number("frameLength"));
+                (int) fields.number("frameLength"),
+                linksIn(fields),
+                fields.text("caller"));
+    }
+
+    private static LinkSettings linksIn(final Fields fields) throws IOException {
+        try {
+            return LinkSettings.ofPeer(fields.text("links"), fields.text("except"));
+        } catch (final IllegalArgumentException malformed) {
+            throw new IOException("its list of exceptions is malformed", malformed);
+        }
     }
 
     Fields toFields() {
@@ -35,6 +54,9 @@ public record PortList(
                 .with("members", members)
                 .with("responsePort", responsePort)
                 .with("responsePorts", responsePorts)
-                .with("frameLength", frameLength);
+                .with("frameLength", frameLength)
+                .with("links", links.modeName())
+                .with("except", links.except())
+                .with("caller", caller);
     }
 }

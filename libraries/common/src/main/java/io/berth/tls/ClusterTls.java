@@ -169,6 +169,19 @@ public final class ClusterTls {
                         .formatted(fileOf(UserFiles.configDirectory(), address), VARIABLE);
     }
 
+    /**
+     * Returns advice to append if these nodes are silent, which they are to a peer without links.
+     */
+    public static String adviceOnSilence(final List<String> addresses) {
+        if (of(addresses).isOn() || addresses.stream().allMatch(ClusterTls::isLoopback)) {
+            return "";
+        }
+        return ofProcess != null
+                ? "; if the cluster requires links, set berth.tls and berth.links for this process too"
+                : "; if the cluster requires links, run 'berth join' here, or name its ca.crt in "
+                        + VARIABLE;
+    }
+
     private static boolean isLoopback(final String address) {
         return LOOPBACK.matcher(address).matches();
     }

@@ -8,6 +8,7 @@ import io.berth.tls.TlsSettings.Mode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * Whether a process sends its calls and its cluster's traffic over TLS links instead of UDP.
@@ -79,5 +80,25 @@ public record LinkSettings(Mode mode, AddressList except) {
 
     public boolean isRequired() {
         return mode == Mode.REQUIRED;
+    }
+
+    /** Returns whether any peer may still use UDP. */
+    public boolean allowsUdp() {
+        return !isRequired() || !except.equals(AddressList.EMPTY);
+    }
+
+    /** Returns the value of {@link #KEY}. */
+    public String modeName() {
+        return mode.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the settings that a peer has reported. One of release 0.4 reports empty strings. */
+    public static LinkSettings ofPeer(final String modeName, final String except) {
+        return new LinkSettings(
+                Stream.of(Mode.values())
+                        .filter(one -> one.name().equalsIgnoreCase(modeName))
+                        .findFirst()
+                        .orElse(Mode.OFF),
+                AddressList.parse(except));
     }
 }

@@ -1,9 +1,12 @@
 package io.berth.ops.doctor;
 
+import io.berth.node.network.LinkPort;
+import io.berth.tls.LinkSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 
-/** Checks socket buffers, MTU, datagram loss and ports. */
+/** Checks links, socket buffers, MTU, datagram loss and ports. */
 final class NetworkChecks {
     private static final int UDP_AND_IP_HEADERS = 48;
 
@@ -11,11 +14,48 @@ final class NetworkChecks {
 
     static List<Check> all() {
         return List.of(
-                Check.of("receive buffers", (host, wanted) -> buffers(host, wanted, "rmem_max")),
-                Check.of("send buffers", (host, wanted) -> buffers(host, wanted, "wmem_max")),
-                Check.of("mtu", NetworkChecks::mtu),
-                Check.of("lost datagrams", NetworkChecks::lost),
+                Check.of("links", NetworkChecks::links),
+                ofUdp("receive buffers", (host, wanted) -> buffers(host, wanted, "rmem_max")),
+                ofUdp("send buffers", (host, wanted) -> buffers(host, wanted, "wmem_max")),
+                ofUdp("mtu", NetworkChecks::mtu),
+                ofUdp("lost datagrams", NetworkChecks::lost),
                 Check.of("ports", NetworkChecks::ports));
+    }
+
+    private static Check ofUdp(final String name, final BiFunction<Host, Wanted, Finding> check) {
+        return Check.of(
+                name,
+                (host, wanted) ->
+                        wanted.needs().links().allowsUdp()
+                                ? check.apply(host, wanted)
+                                : Finding.ok("concerns only UDP, and links are required"));
+    }
+
+    private static Finding links(final Host host, final Wanted wanted) {
+        if (!wanted.configured()) {
+            return Finding.ok("checked only with --config");
+        }
+        final LinkSettings links = wanted.needs().links();
+        return wanted.lowLatency() && links.isOn()
+                ? Finding.fail(
+                        links.modeName(),
+                        "off, because the profile low-latency needs UDP",
+                        "berth.links=off in the whole cluster, on a private network")
+                : links(links, LinkPort.of(wanted.needs().configuration().self().ingress()));
+    }
+
+    static Finding links(final LinkSettings links, final LinkPort port) {
+        if (!links.isOn()) {
+            return Finding.ok("off: its traffic uses UDP, without encryption");
+        }
+        return Finding.ok(
+                "%s, on TCP port %s%s"
+                        .formatted(
+                                links.modeName(),
+                                port.port(),
+                                links.isRequired() && links.allowsUdp()
+                                        ? "; UDP with " + links.except()
+                                        : ""));
     }
 
     private static Finding buffers(final Host host, final Wanted wanted, final String setting) {

@@ -1,12 +1,16 @@
 package io.berth.ops.doctor;
 
 import io.berth.code.FunctionRuntime;
+import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
 import io.berth.isolation.GuestImage;
 import io.berth.isolation.IsolationSettings;
 import io.berth.isolation.LauncherKind;
 import io.berth.isolation.Launchers;
+import io.berth.node.network.LinkPort;
 import io.berth.ops.install.ServiceUser;
+import io.berth.tls.ClusterTls;
+import io.berth.tls.LinkSettings;
 import io.berth.worker.WorkerContext;
 import io.berth.worker.WorkerStartException;
 import io.berth.worker.load.HostMemory;
@@ -20,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 
 /** Tests whether a worker can run functions in processes. */
@@ -42,6 +47,7 @@ public final class WorkerChecks {
         final Path logs = worker.functionLogDir().toAbsolutePath();
         findings.add(writable(logs, Level.WARNING).of("function logs"));
         findings.add(writable(logs.resolve("..").normalize(), Level.WARNING).of("usage file"));
+        findings.add(links(worker).of("links"));
         final HostMemory host = HostMemory.ofThisHost();
         findings.add(
                 host.shortage(settings.memoryMb())
@@ -57,6 +63,31 @@ public final class WorkerChecks {
                                                 .formatted(settings.memoryMb(), host.totalMb())))
                         .of("sandbox memory"));
         return findings;
+    }
+
+    /** The port for links must be free, or else the running worker must prove that it has it. */
+    private static Finding links(final WorkerContext worker) {
+        final LinkSettings links = worker.tls().links();
+        final LinkPort port =
+                new LinkPort(
+                        worker.endpoint().host(),
+                        worker.endpoint().port() + LinkSettings.PORT_OFFSET);
+        final Optional<String> problem = links.isOn() ? port.whyNotFree() : Optional.empty();
+        try {
+            if (problem.isPresent()) {
+                port.requireWorker(
+                        worker.settings().name(),
+                        ClusterTls.pinned(ClusterTls.fingerprint(worker.tls().readAuthority())));
+            }
+            return NetworkChecks.links(links, port);
+        } catch (final IOException | ConfigurationException other) {
+            return Finding.fail(
+                    problem.orElseThrow()
+                            + ", and this worker does not respond there: "
+                            + other.getMessage(),
+                    "a free port",
+                    "berth.worker.endpoint, or stop the process that uses the port");
+        }
     }
 
     private static Finding writable(final Path directory, final Level level) {

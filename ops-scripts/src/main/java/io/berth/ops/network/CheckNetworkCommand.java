@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
         name = "check-network",
         description = {
             "Tests the network paths between this machine, the nodes, the event store and the workers.",
-            "It tries each TCP and UDP port in use, with small and full-size datagrams in both directions, and needs no leader."
+            "It tries each TCP port in use, and those for links with a TLS handshake. Unless links are required, it also sends small and full-size datagrams through each UDP port. It needs no leader."
                     + " Exits with 1 if a path is broken."
         })
 public final class CheckNetworkCommand extends ReportingCommand {

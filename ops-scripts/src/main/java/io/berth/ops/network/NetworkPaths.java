@@ -21,6 +21,7 @@ import io.berth.ops.install.ServiceUser;
 import io.berth.registry.network.WorkerPaths;
 import io.berth.text.PlainText;
 import io.berth.tls.ClusterTls;
+import io.berth.tls.LinkSettings;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.PathProbe;
 import io.berth.transport.SessionPort;
@@ -32,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +58,8 @@ public final class NetworkPaths {
     private static final String NODE = "node";
 
     private final ClusterHandle cluster;
+    private final ClusterTls tls;
+    private final LinkSettings links;
     private final Collection<String> hosts;
     private final boolean includesOthers;
     private final Consumer<String> notes;
@@ -79,6 +83,9 @@ public final class NetworkPaths {
             final boolean includesOthers,
             final Consumer<String> notes) {
         this.cluster = cluster;
+        final List<String> addresses = IngressEndpoints.addresses(cluster.ingress());
+        tls = ClusterTls.of(addresses);
+        links = tls.links(addresses);
         this.hosts = hosts;
         this.includesOthers = includesOthers;
         this.notes = notes;
@@ -186,7 +193,7 @@ public final class NetworkPaths {
 
     /** The cluster's CA also holds for the addresses that its nodes name. */
     private ControlChannel channelTo(final String address) {
-        ClusterTls.of(IngressEndpoints.addresses(cluster.ingress())).extendTo(List.of(address));
+        tls.extendTo(List.of(address));
         return new ControlChannel(address, cluster::identity);
     }
 
@@ -225,6 +232,72 @@ public final class NetworkPaths {
     }
 
     private void planSessions(final Peer node) {
+        final LinkSettings ofNode = node.ports().links();
+        final boolean isLinked = links.isOn() && ofNode.isOn();
+        if (isLinked) {
+            plan(
+                    node.name(),
+                    () ->
+                            new PathTests(HERE, node.name())
+                                    .linkToNode(node.control().address(), tls)
+                                    .broken());
+        } else if (links.isRequired()) {
+            broken.add(
+                    "%s has links off, but the CA's file or BERTH_LINKS on this host requires them: set %s there, or BERTH_LINKS=optional here"
+                            .formatted(node.name(), LinkSettings.KEY));
+        } else if (ofNode.isRequired() && PathTests.isExcepted(node.ports().caller(), ofNode)) {
+            notes.accept("not tested: UDP to " + node.name() + ", which allows it as an exception");
+        } else if (ofNode.isRequired()) {
+            broken.add(
+                    node.name()
+                            + " requires links, but this command has them off: name the cluster's ca.crt in BERTH_CA, and unset BERTH_LINKS");
+        }
+        if (links.isRequired() || ofNode.isRequired()) {
+            return;
+        }
+        if (!isTranslated(node)) {
+            planUdp(node);
+        } else if (isLinked) {
+            notes.accept(
+                    "not tested: UDP to "
+                            + node.name()
+                            + ", because this host is behind NAT and uses only links");
+        } else {
+            broken.add(
+                    "%s sees this host as %s, and UDP does not work through NAT: turn on links (docs/operate/encryption.md), or use a host in its network"
+                            .formatted(node.name(), node.ports().caller()));
+        }
+    }
+
+    /**
+     * A session's responses go to the address that its client names, which is useless behind NAT.
+     */
+    private static boolean isTranslated(final Peer node) {
+        return !node.ports().caller().isEmpty()
+                && !new HostAddress(node.ports().caller().replaceFirst("%.*", ""), 0).isHere();
+    }
+
+    /**
+     * Returns how this host's calls reach workers. A client with links obeys the strictest node.
+     */
+    private LinkSettings linksToWorkers(final List<Peer> nodes) {
+        final LinkSettings strictest =
+                nodes.stream()
+                        .map(node -> node.ports().links())
+                        .max(Comparator.comparing(LinkSettings::mode))
+                        .orElseThrow();
+        if (strictest.isRequired()) {
+            return strictest;
+        }
+        if (links.isRequired() || !links.isOn()) {
+            return links;
+        }
+        return strictest.isOn() && nodes.stream().anyMatch(NetworkPaths::isTranslated)
+                ? LinkSettings.REQUIRED
+                : strictest;
+    }
+
+    private void planUdp(final Peer node) {
         plan(
                 node.name(),
                 () ->
@@ -299,7 +372,9 @@ public final class NetworkPaths {
         }
         final int longest =
                 group.stream().mapToInt(peer -> peer.ports().frameLength()).max().orElse(0);
-        if (group.size() > 1 && longest > DriverSetup.DATAGRAM_LENGTH) {
+        if (group.size() > 1
+                && !group.get(0).ports().links().isRequired()
+                && longest > DriverSetup.DATAGRAM_LENGTH) {
             notes.accept(
                     "the %ss exchange datagrams of %s bytes, because an older release wrote their data: see docs/operate/network.md"
                             .formatted(group.get(0).group(), longest));
@@ -307,13 +382,26 @@ public final class NetworkPaths {
     }
 
     private void planWorkers(final AnyNode anyNode, final List<Peer> nodes) {
+        final LinkSettings toWorkers = linksToWorkers(nodes);
         try {
             for (final WorkerPaths.Target worker :
                     ControlJson.read(
                             anyNode.ask(WorkerPaths.LIST, null, LIMIT_MS),
                             WorkerPaths.Target[].class)) {
                 final String name = PathTests.name("worker " + worker.name(), worker.endpoint());
-                plan(name, () -> new PathTests(HERE, name).worker(worker.endpoint()).broken());
+                if (links.isOn() || !toWorkers.isOn()) {
+                    plan(
+                            name,
+                            () ->
+                                    new PathTests(HERE, name)
+                                            .worker(
+                                                    worker.name(),
+                                                    worker.endpoint(),
+                                                    toWorkers,
+                                                    tls,
+                                                    notes)
+                                            .broken());
+                }
                 nodes.forEach(
                         node ->
                                 planRemote(

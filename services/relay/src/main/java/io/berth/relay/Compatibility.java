@@ -4,6 +4,7 @@ import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
 import io.berth.config.ResponsePorts;
 import io.berth.front.BerthFrontEnd;
+import io.berth.tls.LinkSettings;
 import io.berth.tls.TlsSettings;
 import java.io.File;
 import java.net.URISyntaxException;
@@ -24,12 +25,14 @@ final class Compatibility {
             Pattern.compile("(BERTH_(?!RESTART$|WARM_UP_WAIT$|JAVA_|WORKER_)|OTEL_).*");
 
     private final TlsSettings tls;
+    private final LinkSettings links;
     private final ResponsePorts ports;
 
     Compatibility(final Path settings) {
         final ProcessProperties properties = ProcessProperties.load(settings);
         final TlsSettings given = TlsSettings.read(properties);
         tls = given.isOn() ? given : TlsSettings.OFF;
+        links = given.links();
         ports = ResponsePorts.read(properties);
     }
 
@@ -73,9 +76,16 @@ final class Compatibility {
             if (tls.mode() != other.tls.mode()) {
                 return differs(TlsSettings.KEY);
             }
+            if (links.mode() != other.links.mode()) {
+                return differs(LinkSettings.KEY);
+            }
+            if (links.isOn() && !links.except().equals(other.links.except())) {
+                return differs(LinkSettings.EXCEPT);
+            }
             if (tls.isOn() && !tls.readAuthority().equals(other.tls.readAuthority())) {
                 return differs(TlsSettings.CA);
             }
+
             return ports.equals(other.ports) ? Optional.empty() : differs(ResponsePorts.KEY);
         } catch (final ConfigurationException invalid) {
             return Optional.empty(); // The start of the front end reports it.

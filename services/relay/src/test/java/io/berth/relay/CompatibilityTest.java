@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,5 +61,24 @@ class CompatibilityTest {
                 .obstacle(
                         Files.writeString(directory.resolve("front-end"), line), build, environment)
                 .orElse("");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"berth.links,optional", "berth.links.except,10.0.0.7"})
+    void shouldNameTheSettingOfLinksThatDiffers(final String key, final String value)
+            throws IOException {
+
+        final String same =
+                "berth.tls=required\n"
+                        + (key.equals("berth.links") ? "" : "berth.links=required\n");
+        final Compatibility worker =
+                new Compatibility(Files.writeString(directory.resolve("worker"), same));
+
+        assertEquals(
+                Optional.of("the worker was started with another value of " + key),
+                worker.obstacle(
+                        Files.writeString(directory.resolve("front-end"), same + key + '=' + value),
+                        Compatibility.BUILD,
+                        ENVIRONMENT));
     }
 }

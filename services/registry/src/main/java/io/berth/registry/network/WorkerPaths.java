@@ -8,7 +8,9 @@ import io.berth.node.member.MemberEndpoints;
 import io.berth.node.network.PathTests;
 import io.berth.registry.node.OwnNode;
 import io.berth.schemas.protocol.WorkerState;
+import io.berth.tls.ClusterTls;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
@@ -80,7 +82,12 @@ public final class WorkerPaths {
                                     PathTests.name("node " + self.id(), self.ingress()),
                                     PathTests.name("worker " + name, endpoint))
                             .tcp(contact.address())
-                            .worker(endpoint)
+                            .worker(
+                                    name,
+                                    endpoint,
+                                    node.configuration().access().tls().links(),
+                                    ClusterTls.of(List.of(self.ingress())),
+                                    note -> {})
                             .broken());
         } finally {
             turns.release();
