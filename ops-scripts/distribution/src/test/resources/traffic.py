@@ -20,7 +20,7 @@ def send(client, kind, number):
     start = time.time()
     try:
         response = client.invoke(
-            FunctionName="marked", InvocationType=kind, Payload=json.dumps(number)
+            FunctionName="marked-function", InvocationType=kind, Payload=json.dumps(number)
         )
         outcome = (
             "failed " + repr(response["Payload"].read()) if "FunctionError" in response else "ok"

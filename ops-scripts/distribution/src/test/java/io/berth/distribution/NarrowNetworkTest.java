@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.berth.concurrent.Await;
 import io.berth.ops.network.PortTable;
 import io.berth.testing.Program;
+import io.berth.tls.LinkSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -23,7 +24,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs a cluster behind stateful firewalls, on a network with an MTU of 1,280 that drops fragments.
+ * Runs a cluster without links behind stateful firewalls, on a network with an MTU of 1,280 that
+ * drops fragments.
  */
 @Tag("long")
 @Tag("release")
@@ -117,7 +119,7 @@ class NarrowNetworkTest {
 
     private static String rules(final boolean node, final boolean worker, final boolean frontEnd) {
         final ByteArrayOutputStream table = new ByteArrayOutputStream();
-        PortTable.print(new PrintStream(table), node, worker, frontEnd);
+        PortTable.print(new PrintStream(table), node, worker, frontEnd, LinkSettings.OFF);
         return Pattern.compile("(?m)^(TCP|UDP) +(\\S+)")
                 .matcher(table.toString())
                 .results()

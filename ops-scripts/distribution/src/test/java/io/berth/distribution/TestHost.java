@@ -80,6 +80,21 @@ final class TestHost implements AutoCloseable {
         }
     }
 
+    /** Puts this host behind a connected one, which translates its address. */
+    void hideBehind(final TestHost gateway) {
+        gateway.enter("-n", "ip link add office up type veth peer name eth0 netns " + pid).ok();
+        gateway.run(
+                """
+        ip address add 192.168.7.1/24 dev office
+        echo 1 >/proc/sys/net/ipv4/ip_forward
+        nft 'add table ip nat
+        add chain ip nat out { type nat hook postrouting priority 100; }
+        add rule ip nat out ip saddr 192.168.7.2 masquerade'
+        """);
+        run(
+                "ip address add 192.168.7.2/24 dev eth0; ip link set eth0 up; ip route add 10.0.0.0/24 via 192.168.7.1");
+    }
+
     /** Installs or upgrades the package. The machine's Java need not come from a package. */
     String install() {
         return run(

@@ -46,7 +46,7 @@ public final class NodeCommand {
                 required = true,
                 paramLabel = "HOST[:PORT],…",
                 description =
-                        "Addresses of all nodes, in the same order on every host. A node uses five ports, starting at PORT "
+                        "Addresses of all nodes, in the same order on every host. A node uses five ports, or six with links, starting at PORT "
                                 + "(default: 20110).")
         private String addresses;
 
@@ -144,7 +144,8 @@ public final class NodeCommand {
                             "TCP",
                             "" + self.port(),
                             "operators, owners, front ends, nodes, workers",
-                            "code, berth cluster, berth top"));
+                            "code, berth cluster, berth top"),
+                    linksAt(self.port(), "nodes, workers, front ends, clients, operators"));
             out.printf("%nCheck the host:%n  berth doctor --config %s%n", quoted(file()));
             printStart(settings);
             out.printf(

@@ -72,7 +72,7 @@ public final class WorkerCommand {
                 names = "--address",
                 paramLabel = "HOST[:PORT]",
                 description =
-                        "Address at which clients reach the worker, which also uses the next port (default: this host's address on"
+                        "Address at which clients reach the worker, which also uses the next port, and for links PORT plus 5 (default: this host's address on"
                                 + " the route to the nodes, port 20210).")
         private String address;
 
@@ -127,6 +127,7 @@ public final class WorkerCommand {
                             "" + (self.port() + NodeProof.PORT_OFFSET),
                             hosts(nodes),
                             "logs, retries of calls"),
+                    linksAt(self.port(), "clients, front ends, nodes"),
                     new Opening("UDP", responsePorts(), hosts(nodes), "responses of the nodes"));
             out.printf(
                     "%nAuthorise it on the operator's machine:%n  berth keys add %s %s --role worker --ingress %s%n",

@@ -25,6 +25,7 @@ import io.berth.registry.join.HostRole;
 import io.berth.registry.join.JoinMessages;
 import io.berth.registry.join.JoinMessages.Admission;
 import io.berth.tls.ClusterTls;
+import io.berth.tls.LinkSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.cert.X509Certificate;
@@ -129,15 +130,17 @@ abstract class HostCommand extends WritingCommand implements RunsCommands {
             final Set<HostRole> roles,
             final String address,
             final List<String> nodes,
-            final String authority)
+            final String authority,
+            final LinkSettings links)
             throws IOException {
         PortTable.print(
                 out,
                 roles.contains(HostRole.NODE),
                 roles.contains(HostRole.WORKER),
-                roles.contains(HostRole.FRONT_END));
+                roles.contains(HostRole.FRONT_END),
+                links);
         out.println();
-        final HostSetup setup = new HostSetup(berth, output, roles, address);
+        final HostSetup setup = new HostSetup(berth, output, roles, address, links);
         setup.prepare(nodes, authority, worker.arguments(), separate);
         return setup;
     }
@@ -197,7 +200,11 @@ abstract class HostCommand extends WritingCommand implements RunsCommands {
     private void remember(final Set<HostRole> roles, final Admission cluster, final String ingress)
             throws IOException {
         final X509Certificate authority = HostFiles.certificate(cluster.authority());
-        ClusterTls.saveForUser(KeyFinder.usersFile().getParent(), ingress, authority, false);
+        ClusterTls.saveForUser(
+                KeyFinder.usersFile().getParent(),
+                ingress,
+                authority,
+                cluster.linkSettings().isRequired());
         if (roles.contains(HostRole.OPERATOR)) {
             final String name =
                     ClustersFile.JOINED

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.berth.authority.MasterKey;
 import io.berth.authority.MasterKeyFile;
 import io.berth.client.transport.KeyFinder;
+import io.berth.config.ProcessProperties;
 import io.berth.front.FrontEndSettings;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.Membership;
@@ -17,7 +18,10 @@ import io.berth.ops.setup.SetUpCommand;
 import io.berth.registry.join.HostRole;
 import io.berth.storage.DurableFiles;
 import io.berth.storage.PrivateFiles;
+import io.berth.tls.ClusterTls;
+import io.berth.tls.LinkSettings;
 import io.berth.tls.PemFile;
+import io.berth.tls.TlsSettings;
 import io.berth.wire.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +31,8 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -47,6 +53,36 @@ final class HostFiles {
     static boolean hasFixedNodes() {
         return HostService.NODE.stored(MemberEndpoints.KEY, null) != null
                 && Membership.hasData(nodeDirectory());
+    }
+
+    /** Returns the links of this host's services, unless it is new or has left its cluster. */
+    static Optional<LinkSettings> links() {
+        return Stream.of(HostService.values())
+                .filter(
+                        service ->
+                                service.stored(TlsSettings.KEY, null) != null
+                                        && Files.exists(keyOf(service.role)))
+                .findFirst()
+                .map(
+                        service ->
+                                TlsSettings.read(
+                                                ProcessProperties.load(
+                                                        service.file(), Map.of(), new Properties()))
+                                        .links());
+    }
+
+    /**
+     * Returns the links of a node whose settings are gone, as far as the CA's file tells. A purge
+     * keeps that file.
+     */
+    static Optional<LinkSettings> formerLinks() {
+        final Path file = ServiceUser.SETTINGS.resolve(AUTHORITY);
+        return Files.exists(file) && Membership.hasData(nodeDirectory())
+                ? Optional.of(
+                        LinkSettings.ofAuthority(file).isRequired()
+                                ? LinkSettings.REQUIRED
+                                : LinkSettings.OFF)
+                : Optional.empty();
     }
 
     static Path masterKey() {
@@ -118,9 +154,12 @@ final class HostFiles {
         }
     }
 
-    static void writeAuthority(final Path directory, final String pem) throws IOException {
+    static void writeAuthority(final Path directory, final String pem, final LinkSettings links)
+            throws IOException {
         HostSettings.makeDirectories(directory);
-        DurableFiles.write(directory.resolve(AUTHORITY), pem.getBytes(UTF_8));
+        DurableFiles.write(
+                directory.resolve(AUTHORITY),
+                ClusterTls.textOf(certificate(pem), links.isRequired()).getBytes(UTF_8));
         Files.setPosixFilePermissions(
                 directory.resolve(AUTHORITY), PosixFilePermissions.fromString("rw-r--r--"));
     }

@@ -2,6 +2,7 @@ package io.berth.ops.join;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.config.AddressList;
 import io.berth.config.RelaySetting;
 import io.berth.errors.Failure;
 import io.berth.front.FrontEndSettings;
@@ -13,6 +14,8 @@ import io.berth.ops.install.HostSettings;
 import io.berth.ops.install.ServiceUser;
 import io.berth.ops.local.PropertiesFile;
 import io.berth.registry.join.HostRole;
+import io.berth.tls.LinkSettings;
+import io.berth.tls.TlsSettings;
 import io.berth.wire.Identity;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -33,6 +36,14 @@ final class HostSetup {
     private final Output output;
     private final Set<HostRole> roles;
     private final String address;
+    private final LinkSettings links;
+
+    /**
+     * False if the host is set up with this mode. Its services may then differ, while an operator
+     * changes them.
+     */
+    private final boolean isModeNew;
+
     private final List<HostService> services;
     private final Map<HostService, Map<String, String>> before = new EnumMap<>(HostService.class);
 
@@ -40,13 +51,18 @@ final class HostSetup {
             final RunsCommands.Berth berth,
             final Output output,
             final Set<HostRole> roles,
-            final String address)
+            final String address,
+            final LinkSettings links)
             throws IOException {
         this.berth = berth;
         this.output = output;
         this.roles = roles;
         this.address = address;
+        this.links = links;
         services = HostService.of(roles);
+        isModeNew =
+                services.isEmpty()
+                        || HostFiles.links().filter(own -> own.mode() == links.mode()).isEmpty();
         for (final HostService service : services) {
             before.put(service, PropertiesFile.read(service.file()));
         }
@@ -61,7 +77,7 @@ final class HostSetup {
             throws IOException {
         final String common = " --update --nodes " + String.join(",", nodes);
         if (!services.isEmpty()) {
-            HostFiles.writeAuthority(ServiceUser.SETTINGS, authority);
+            HostFiles.writeAuthority(ServiceUser.SETTINGS, authority, links);
         }
         if (roles.contains(HostRole.NODE) && !HostFiles.hasFixedNodes()) {
             // Nobody gets this key. It closes a new cluster until its hosts' keys are authorised.
@@ -91,6 +107,7 @@ final class HostSetup {
                                     address + ':' + FrontEndSettings.DEFAULT_PORT)));
         }
         chooseProcesses(separate);
+        chooseTransport();
         if (roles.contains(HostRole.OPERATOR)) {
             Identity.loadOrMake(HostFiles.keyOf(HostRole.OPERATOR));
         }
@@ -129,6 +146,21 @@ final class HostSetup {
                         HostFiles.keyOf(HostRole.WORKER).resolveSibling("relay.socket"));
                 settings.write(draft -> {});
             }
+        }
+    }
+
+    private void chooseTransport() throws IOException {
+        for (final HostService service : services) {
+            final HostSettings settings = new HostSettings(service.file());
+            if ((isModeNew || !before.get(service).containsKey(TlsSettings.KEY))
+                    && (links.isOn() || settings.stored(LinkSettings.KEY) != null)) {
+                settings.set(LinkSettings.KEY, links.modeName(), null);
+                if (service.role == HostRole.NODE && !links.except().equals(AddressList.EMPTY)) {
+                    settings.set(LinkSettings.EXCEPT, null, links.except());
+                }
+            }
+            settings.set(TlsSettings.KEY, null, "required");
+            settings.write(draft -> {});
         }
     }
 
@@ -176,7 +208,7 @@ final class HostSetup {
             throws IOException {
         for (final HostService service : services) {
             final HostSettings settings = new HostSettings(service.file());
-            settings.set("berth.tls", null, "required");
+
             settings.set("berth.response.ports", null, "fixed");
             if (service == HostService.FRONT_END) {
                 settings.set("berth.front.tls", null, "cluster");

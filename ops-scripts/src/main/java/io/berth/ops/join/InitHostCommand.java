@@ -4,13 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.authority.MasterKey;
 import io.berth.authority.MasterKeyFile;
+import io.berth.config.AddressList;
 import io.berth.control.AuthoritySurvey;
 import io.berth.control.ControlChannel;
+import io.berth.errors.UserError;
 import io.berth.json.Json;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.NodeConfiguration;
+import io.berth.node.network.PortList;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.install.HostAddress;
+import io.berth.ops.output.Choices;
 import io.berth.ops.setup.SetUpCommand;
 import io.berth.registry.join.Applicant;
 import io.berth.registry.join.HostRole;
@@ -21,15 +25,19 @@ import io.berth.registry.join.JoinToken;
 import io.berth.registry.join.StoredToken;
 import io.berth.routes.HostNames;
 import io.berth.tls.ClusterTls;
+import io.berth.tls.LinkSettings;
 import io.berth.tls.PemFile;
+import io.berth.tls.TlsSettings;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -43,7 +51,7 @@ import picocli.CommandLine.Option;
         name = "init",
         description = {
             "Creates a cluster with this host as its first, and prints the commands for the others.",
-            "Run it as root. It sets up and starts a node, the event store, a worker and a front end, with keys and TLS. If you repeat it, it keeps all data and prints new tokens."
+            "Run it as root. It sets up and starts a node, the event store, a worker and a front end, with keys, TLS and links. If you repeat it, it keeps all data and prints new tokens."
         })
 public final class InitHostCommand extends HostCommand {
     private static final Duration VALID = Duration.ofHours(24);
@@ -62,51 +70,57 @@ public final class InitHostCommand extends HostCommand {
             description = "Applications are served at NAME.TENANT.DOMAIN (default: apps.internal).")
     private String domain;
 
+    @Option(
+            names = "--links",
+            paramLabel = "MODE",
+            description =
+                    "Whether calls and Raft logs travel over TLS: required, optional or off. Choose off only for a private network, or for the profile low-latency (default: required for a new cluster).")
+    private String links;
+
     @Override
     void setUp() throws IOException {
         final Set<HostRole> roles = roles(HostRole.NODE);
         Checks.check(
                 roles.contains(HostRole.NODE),
                 "--roles must include node on a cluster's first host");
-        final String given =
-                domain == null
-                        ? ""
-                        : HostNames.normalized(domain.strip().replaceFirst("^(\\*\\.)+", ""));
+        final String given = givenDomain();
         final MasterKeyFile stored = new MasterKeyFile(HostFiles.masterKey());
         final MasterKey master = stored.exists() ? stored.get() : MasterKey.generate();
         final String authority = PemFile.format(master.authority());
         HostFiles.requireNoOtherCluster(authority);
         final List<HostAddress> nodes = nodes();
-        final List<HostAddress> here = nodes.stream().filter(HostAddress::isHere).toList();
-        Checks.check(
-                here.size() == 1,
-                "this host has %s of the addresses in --hosts, but needs exactly one"
-                        .formatted(here.size()));
-        final String address = here.get(0).host();
+        final HostAddress self = selfAmong(nodes);
+        final String address = self.host();
 
         final byte[] fingerprint = ClusterTls.fingerprint(master.authority());
-        requireNoRunningCluster(nodes, here.get(0), fingerprint);
+        final List<HostAddress> others = nodes.stream().filter(node -> !node.isHere()).toList();
+        requireNoRunningCluster(others, self, fingerprint);
+        final LinkSettings chosen = links(others, fingerprint);
         HostFiles.writeMasterKey(HostFiles.masterKey(), master, output);
-        prepare(roles, address, nodes.stream().map(HostAddress::toString).toList(), authority)
+        prepare(
+                        roles,
+                        address,
+                        nodes.stream().map(HostAddress::toString).toList(),
+                        authority,
+                        chosen)
                 .start(
                         given.isEmpty() ? JoinMessages.DEFAULT_DOMAIN : given,
                         domain != null,
                         roles.contains(HostRole.FRONT_END) ? address : "");
 
-        final Applicant self = Applicant.of(address, "", "", HostFiles.identities(roles));
+        final Applicant host = Applicant.of(address, "", "", HostFiles.identities(roles));
         final Function<List<StoredToken>, Admission> register =
                 tokens -> {
                     final String request =
                             master.seal(
                                     JoinMessages.INIT,
                                     new String(
-                                            Json.bytes(new Founding(given, List.of(self), tokens)),
+                                            Json.bytes(new Founding(given, List.of(host), tokens)),
                                             UTF_8));
                     return await(
                             () ->
                                     askOwnNode(
-                                            ControlChannel.pinned(
-                                                    here.get(0).toString(), fingerprint),
+                                            ControlChannel.pinned(self.toString(), fingerprint),
                                             request));
                 };
         final Admission cluster = register.apply(List.of());
@@ -114,7 +128,8 @@ public final class InitHostCommand extends HostCommand {
 
         // Until there is a leader, only this node knows the tokens, so it comes first.
         final String ingress =
-                HostAddress.join(Stream.concat(here.stream(), nodes.stream()).distinct().toList());
+                HostAddress.join(
+                        Stream.concat(Stream.of(self), nodes.stream()).distinct().toList());
         final BiFunction<HostRole, Integer, String> invite =
                 (role, uses) -> {
                     final JoinToken token =
@@ -133,6 +148,70 @@ public final class InitHostCommand extends HostCommand {
         out.printf("%n%s%n", HostFiles.adviceOn(HostFiles.masterKey()));
     }
 
+    private static HostAddress selfAmong(final List<HostAddress> nodes) {
+        final List<HostAddress> here = nodes.stream().filter(HostAddress::isHere).toList();
+        Checks.check(
+                here.size() == 1,
+                "this host has %s of the addresses in --hosts, but needs exactly one"
+                        .formatted(here.size()));
+        return here.get(0);
+    }
+
+    private String givenDomain() {
+        return domain == null
+                ? ""
+                : HostNames.normalized(domain.strip().replaceFirst("^(\\*\\.)+", ""));
+    }
+
+    /**
+     * A cluster keeps its mode, also if this host has lost its settings. Only one that no other
+     * host has joined and that has never run can get another.
+     */
+    private LinkSettings links(final List<HostAddress> others, final byte[] fingerprint) {
+        final Optional<LinkSettings> given =
+                Optional.ofNullable(links)
+                        .map(
+                                name ->
+                                        new LinkSettings(
+                                                Choices.find(TlsSettings.Mode.class, name)
+                                                        .orElseThrow(
+                                                                () ->
+                                                                        new UserError(
+                                                                                "--links takes "
+                                                                                        + Choices
+                                                                                                .either(
+                                                                                                        TlsSettings
+                                                                                                                .Mode
+                                                                                                                .class))),
+                                                AddressList.EMPTY));
+        final Optional<LinkSettings> current =
+                HostFiles.links()
+                        .filter(own -> given.isEmpty() || HostFiles.hasFixedNodes())
+                        .or(() -> linksOfOthers(others, fingerprint));
+        if (given.isPresent() && current.isPresent()) {
+            Checks.check(
+                    given.get().mode() == current.get().mode(),
+                    "this cluster has %s=%s, which init does not change: omit --links, or see docs/operate/encryption.md"
+                            .formatted(LinkSettings.KEY, current.get().modeName()));
+        }
+        return current.or(() -> given).or(HostFiles::formerLinks).orElse(LinkSettings.REQUIRED);
+    }
+
+    private static Optional<LinkSettings> linksOfOthers(
+            final List<HostAddress> nodes, final byte[] fingerprint) {
+        // With a new master key, no other node can belong to this cluster.
+        for (final HostAddress node :
+                Files.exists(HostFiles.masterKey()) ? nodes : List.<HostAddress>of()) {
+            try {
+                return Optional.of(
+                        PortList.ask(ControlChannel.pinned(node.toString(), fingerprint)).links());
+            } catch (final IOException absent) {
+                // That host is down or not set up yet.
+            }
+        }
+        return Optional.empty();
+    }
+
     /** After a reinstallation, nothing on this host shows that the others still run its cluster. */
     private static void requireNoRunningCluster(
             final List<HostAddress> nodes, final HostAddress self, final byte[] fingerprint) {
@@ -140,12 +219,7 @@ public final class InitHostCommand extends HostCommand {
             return;
         }
         final AuthoritySurvey others =
-                AuthoritySurvey.of(
-                                nodes.stream()
-                                        .filter(node -> !node.equals(self))
-                                        .map(HostAddress::toString)
-                                        .toList(),
-                                fingerprint)
+                AuthoritySurvey.of(nodes.stream().map(HostAddress::toString).toList(), fingerprint)
                         .join();
         Checks.check(
                 others.foreign().isEmpty(),

@@ -22,6 +22,7 @@ import io.berth.registry.join.JoinMessages.Admission;
 import io.berth.registry.join.JoinMessages.Application;
 import io.berth.registry.join.JoinToken;
 import io.berth.registry.moves.NodeMoves;
+import io.berth.tls.LinkSettings;
 import io.berth.wire.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,7 +91,13 @@ public final class JoinHostCommand extends HostCommand {
         if (!HostService.of(roles).isEmpty()) {
             HostFiles.requireNoOtherCluster(offer.authority());
         }
-        final HostSetup setup = prepare(roles, address, offer.nodes(), offer.authority());
+        final HostSetup setup =
+                prepare(
+                        roles,
+                        address,
+                        offer.nodes(),
+                        offer.authority(),
+                        links(offer.linkSettings()));
 
         final Admission cluster = apply(JoinMessages.JOIN);
         if (roles.contains(HostRole.NODE)) {
@@ -102,6 +109,18 @@ public final class JoinHostCommand extends HostCommand {
         }
         setup.start(cluster.domain(), false, cluster.frontEnd());
         finish(roles, cluster);
+    }
+
+    /** A host that is set up keeps its mode, because an operator may be changing the cluster's. */
+    private LinkSettings links(final LinkSettings ofCluster) {
+        final LinkSettings own =
+                HostService.of(roles).isEmpty() ? ofCluster : HostFiles.links().orElse(ofCluster);
+        if (own.mode() != ofCluster.mode()) {
+            output.warn(
+                    "this host keeps %s=%s, although the cluster has %s: see docs/operate/encryption.md"
+                            .formatted(LinkSettings.KEY, own.modeName(), ofCluster.modeName()));
+        }
+        return own;
     }
 
     private String tokenText() {
@@ -170,7 +189,7 @@ public final class JoinHostCommand extends HostCommand {
                             return ask(
                                     ControlChannel.pinned(
                                             node, HexFormat.of().parseHex(token.fingerprint())),
-                                    path,
+                                    ControlChannel.request(path, JoinMessages.KNOWS_LINKS, true),
                                     body);
                         } catch (final IOException ex) {
                             failures.put(node, ex);

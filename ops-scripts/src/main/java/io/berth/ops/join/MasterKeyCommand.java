@@ -9,6 +9,7 @@ import io.berth.errors.UserError;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.WritingCommand;
 import io.berth.tls.PemFile;
+import io.berth.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +46,10 @@ public final class MasterKeyCommand extends WritingCommand {
             final MasterKey key = isNew ? MasterKey.generate() : new MasterKeyFile(file).get();
             HostFiles.writeMasterKey(file, key, output);
 
-            HostFiles.writeAuthority(directory, PemFile.format(key.authority()));
+            HostFiles.writeAuthority(
+                    directory,
+                    PemFile.format(key.authority()),
+                    TlsSettings.read(ProcessProperties.load(config)).links());
             out.printf(
                     "%s the master key. All nodes need the same one, and all hosts need %s%n%s%n",
                     isNew ? "Created" : "Kept",

@@ -11,6 +11,8 @@ import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;
 import io.berth.ops.install.MemberSettings;
 import io.berth.ops.network.PortTable.Opening;
+import io.berth.tls.LinkSettings;
+import io.berth.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,6 +57,17 @@ public final class EventsInitCommand extends SetUpCommand {
                         + nodeFile
                         + ": run 'berth node init', or give --node");
         return MemberSettings.fileFor(nodeFile.toAbsolutePath().normalize());
+    }
+
+    /**
+     * Only a new member follows its node, because operators change the mode one service at a time.
+     */
+    @Override
+    protected void followCluster(final HostSettings settings) {
+        final HostSettings ofNode = new HostSettings(nodeFile);
+        for (final String key : List.of(TlsSettings.KEY, LinkSettings.KEY, LinkSettings.EXCEPT)) {
+            settings.set(key, ofNode.stored(key), null);
+        }
     }
 
     @Override
@@ -126,6 +139,7 @@ public final class EventsInitCommand extends SetUpCommand {
                         ports.get(0),
                         "nodes, workers, front ends, clients, operators",
                         "events, schedules and usage"),
+                linksAt(MemberEndpoints.port(member.self().ingress()), "nodes"),
                 new Opening("UDP", responsePorts(), "nodes, workers", "responses and results"));
         out.printf("%nCheck the host:%n  berth doctor --config %s%n", quoted(file()));
         printStart(settings);

@@ -15,6 +15,8 @@ import io.berth.ops.install.HostSettings;
 import io.berth.ops.install.ServiceUser;
 import io.berth.ops.network.PortTable;
 import io.berth.ops.network.PortTable.Opening;
+import io.berth.tls.LinkSettings;
+import io.berth.tls.TlsSettings;
 import io.berth.worker.WorkerStartException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -73,7 +75,11 @@ public abstract class SetUpCommand extends WritingCommand {
     @Override
     public final void run() {
         try {
-            setUp(new HostSettings(file()));
+            final HostSettings settings = new HostSettings(file());
+            if (settings.isNew()) {
+                followCluster(settings);
+            }
+            setUp(settings);
         } catch (final AccessDeniedException ex) {
             throw new UserError(
                     "no permission for "
@@ -88,6 +94,15 @@ public abstract class SetUpCommand extends WritingCommand {
                 | NodeStartException
                 | WorkerStartException ex) {
             throw new UserError(Errors.reason(ex), ex);
+        }
+    }
+
+    /** A new service of a cluster that requires links could reach nobody without them. */
+    protected void followCluster(final HostSettings settings) {
+        final Path authority = file().resolveSibling(TlsSettings.CA_FILE);
+        if (Files.exists(authority) && LinkSettings.ofAuthority(authority).isRequired()) {
+            settings.set(TlsSettings.KEY, "required", null);
+            settings.set(LinkSettings.KEY, "required", null);
         }
     }
 
@@ -170,7 +185,14 @@ public abstract class SetUpCommand extends WritingCommand {
                             "monitoring",
                             "/metrics, /live, /ready; requires no key"));
         }
-        PortTable.print(out, all);
+        final LinkSettings links = TlsSettings.read(ProcessProperties.load(file())).links();
+        PortTable.print(out, all.stream().filter(row -> row.isNeededWith(links)).toList());
+    }
+
+    /** Returns the opening for the links of a process with this first port. */
+    protected static Opening linksAt(final int firstPort, final String from) {
+        return new Opening(
+                "TCP", "" + (firstPort + LinkSettings.PORT_OFFSET), from, PortTable.LINKS);
     }
 
     /**

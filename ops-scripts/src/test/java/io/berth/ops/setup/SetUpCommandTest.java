@@ -7,16 +7,24 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.authority.MasterKey;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.ops.install.HostSettings;
 import io.berth.ops.install.MemberSettings;
+import io.berth.tls.ClusterTls;
+import io.berth.tls.LinkSettings;
+import io.berth.transport.FreePorts;
 import io.berth.wire.Identity;
 import io.berth.worker.WorkerContext;
 import io.berth.worker.load.HostMemory;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.concurrent.CompletableFuture;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -181,5 +189,71 @@ class SetUpCommandTest {
 
         assertEquals(
                 "rw-r-----", PosixFilePermissions.toString(Files.getPosixFilePermissions(file())));
+    }
+
+    @Test
+    void shouldRequireLinksInNewSettingsIfTheCaAsksForThem() throws IOException {
+        writeAuthority(true);
+
+        final String printed = run(0, "node init --open --nodes 127.0.0.1");
+
+        assertHas(printed, "TCP 20115 nodes, workers", "TCP 20155 nodes links");
+        assertLacks(printed, "UDP");
+        assertEquals(LinkSettings.REQUIRED, NodeConfiguration.load(file()).access().tls().links());
+        assertEquals(
+                LinkSettings.REQUIRED,
+                MemberSettings.load(MemberSettings.fileFor(file())).access().tls().links());
+    }
+
+    @Test
+    void shouldKeepTheLinksOfAWorkerAndPrintThePortsOfItsMode() throws IOException {
+        final String join = "worker join w --nodes 127.0.0.1";
+        writeAuthority(false);
+        assertLacks(run(0, join), "20215");
+        writeAuthority(true);
+        assertLacks(run(0, join), "20215");
+
+        Files.writeString(
+                file(), Files.readString(file()) + "berth.tls=required\nberth.links=optional\n");
+
+        assertHas(run(0, join), "TCP 20215 clients", "UDP 20210-20211");
+    }
+
+    @Test
+    void shouldLetTheDoctorRefuseATakenPortForLinksAndTheProfileThatHasNone() throws IOException {
+        writeAuthority(true);
+        final int first = new FreePorts().nextRun(6);
+        run(0, "node init --open --nodes 127.0.0.1:" + first);
+        final Path worker = file().resolveSibling("worker.properties");
+        BERTH.run(
+                        "worker join w --nodes 127.0.0.1 --address 127.0.0.1:" + first,
+                        "--config",
+                        worker,
+                        "--data",
+                        directory.resolve("worker"))
+                .exits(0);
+        try (ServerSocket other =
+                new ServerSocket(first + 5, 1, InetAddress.getLoopbackAddress())) {
+            final String taken =
+                    "TCP port "
+                            + other.getLocalPort()
+                            + " of 127.0.0.1, which links need, cannot be bound";
+            assertHas(
+                    BERTH.run("doctor --profile low-latency --config", file()).exits(1).text(),
+                    taken,
+                    "low-latency needs UDP",
+                    "concerns only UDP");
+            CompletableFuture.runAsync(() -> CloseHelper.quietClose(() -> other.accept().close()));
+            assertHas(
+                    BERTH.run("doctor --config", worker).exits(1).text(),
+                    taken,
+                    "this worker does not respond there");
+        }
+    }
+
+    private void writeAuthority(final boolean requiresLinks) throws IOException {
+        Files.writeString(
+                Files.createDirectories(file().getParent()).resolve("ca.crt"),
+                ClusterTls.textOf(MasterKey.generate().authority(), requiresLinks));
     }
 }

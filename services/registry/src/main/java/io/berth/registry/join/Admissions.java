@@ -13,6 +13,7 @@ import io.berth.registry.join.JoinMessages.Application;
 import io.berth.registry.join.JoinMessages.Founding;
 import io.berth.registry.moves.NodeMoves;
 import io.berth.registry.node.OwnNode;
+import io.berth.tls.LinkSettings;
 import io.berth.tls.PemFile;
 import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
@@ -292,6 +293,7 @@ final class Admissions {
             final String domain,
             final KeyPlan keys)
             throws IOException {
+        final LinkSettings links = node.configuration().access().tls().links();
         return new Admission(
                 nodes,
                 missing,
@@ -299,7 +301,9 @@ final class Admissions {
                 domain,
                 host.has(HostRole.FRONT_END) ? host.address() : keys.frontEnd(),
                 "",
-                "");
+                "",
+                links.modeName(),
+                links.except().toString());
     }
 
     private Admission withSecrets(
@@ -313,7 +317,9 @@ final class Admissions {
                 open.domain(),
                 open.frontEnd(),
                 host.has(HostRole.NODE) ? node.masterKey().get().text() : "",
-                replacement);
+                replacement,
+                open.links(),
+                open.exceptions());
     }
 
     private static ControlException refusal(final String reason) {

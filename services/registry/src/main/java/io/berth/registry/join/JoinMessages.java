@@ -2,7 +2,10 @@ package io.berth.registry.join;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.berth.control.ControlException;
+import io.berth.tls.LinkSettings;
 import io.berth.wire.Identity;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +35,9 @@ public final class JoinMessages {
 
     /** Runs a function, and returns a sentence in the field {@code result}. */
     public static final String TRIAL = "/join/trial";
+
+    /** The parameter that tells a host's request from one of release 0.4. */
+    public static final String KNOWS_LINKS = "links";
 
     public static final String DEFAULT_DOMAIN = "apps.internal";
 
@@ -89,6 +95,8 @@ public final class JoinMessages {
      * @param authority the certificate of the cluster's authority, in PEM.
      * @param frontEnd the host of a front end that functions can call.
      * @param replacement what a node that replaces another must install.
+     * @param links the node's value of {@code berth.links}. Release 0.4 sends none.
+     * @param exceptions its value of {@code berth.links.except}, which every node needs.
      */
     public record Admission(
             List<String> nodes,
@@ -97,5 +105,11 @@ public final class JoinMessages {
             String domain,
             String frontEnd,
             String masterKey,
-            String replacement) {}
+            String replacement,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String links,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String exceptions) {
+        public LinkSettings linkSettings() {
+            return LinkSettings.ofPeer(links, exceptions);
+        }
+    }
 }

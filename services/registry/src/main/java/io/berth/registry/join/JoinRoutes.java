@@ -3,6 +3,7 @@ package io.berth.registry.join;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.concurrent.BackgroundThread;
+import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
 import io.berth.control.ControlRequest;
 import io.berth.control.Fields;
@@ -51,7 +52,22 @@ public final class JoinRoutes implements AutoCloseable {
         final Application application =
                 ControlJson.read(request.body(MAX_BYTES), Application.class);
         application.verify();
+        if (request.parameter(JoinMessages.KNOWS_LINKS).isEmpty()) {
+            requireUdp();
+        }
         request.answerJson(admissions.join(application, isCheck));
+    }
+
+    /**
+     * A host of release 0.4 would spend its token, and then see only timeouts. Its test of the
+     * network needs UDP.
+     */
+    private void requireUdp() throws ControlException {
+        if (node.configuration().access().tls().links().isRequired()) {
+            throw new ControlException(
+                    ControlException.REFUSED,
+                    "the cluster requires links, which this release lacks: install release 0.5 or newer here");
+        }
     }
 
     private void describe(final ControlRequest request) throws IOException {
