@@ -167,8 +167,7 @@ public final class NetworkRoutes {
             final PortList ports = PortList.ask(control);
             if (links().isOn() && ports.links().isOn()) {
                 paths.linkToNode(peer.ingress(), ClusterTls.of(List.of(peer.ingress())));
-            } else if (links().isRequired()
-                    && !PathTests.isExcepted(MemberEndpoints.host(peer.ingress()), links())) {
+            } else if (links().isRequired()) {
                 paths.lacksLinks();
             }
             if (links().isRequired() || ports.links().isRequired()) {

@@ -84,7 +84,7 @@ public final class PathTests {
     /** Reports that the first process requires links, which the second does not have. */
     PathTests lacksLinks() {
         broken.add(
-                "%s requires links, but %s has them off or is older than 0.5: set %s there, or see docs/operate/encryption.md for exceptions"
+                "%s requires links, but %s has them off or is older than 0.5: set %s there"
                         .formatted(from, to, LinkSettings.KEY));
         return this;
     }
