@@ -23,7 +23,6 @@ import io.berth.node.repair.NodeRepair;
 import io.berth.node.storage.NodeLog;
 import io.berth.storage.DurableFiles;
 import io.berth.tls.ClusterTls;
-import io.berth.tls.TlsSettings;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.LinkedDriver;
 import io.berth.transport.PrivateDriver;
@@ -82,6 +81,7 @@ public final class NodeRejoin implements AutoCloseable {
     private final IdleStrategy idle;
     private long answerLimitNs = FIRST_ANSWER_LIMIT_NS;
     private long reportAtNs = System.nanoTime() + REPORT_NS;
+    private CompletableFuture<AuthoritySurvey> survey;
 
     private NodeRejoin(
             final NodeConfiguration configuration,
@@ -252,6 +252,7 @@ public final class NodeRejoin implements AutoCloseable {
     private void run(final ExternalState external) throws IOException {
         MemberData.Step step = isDamaged ? MemberData.Step.FETCH : MemberData.Step.ASK_AGAIN;
         while (step == MemberData.Step.ASK_AGAIN && !isStopped.getAsBoolean()) {
+            checkSilentNodes();
             step = ask();
         }
         if (wasEmpty && configuration.access().tls().isOn() && !isStopped.getAsBoolean()) {
@@ -267,30 +268,46 @@ public final class NodeRejoin implements AutoCloseable {
      * check follows the others' responses, when their control ports are known to be open.
      */
     private void requireSameAuthority() {
-        final TlsSettings tls = configuration.access().tls();
-        final AuthoritySurvey others =
-                runDriverUntil(
-                                AuthoritySurvey.of(
-                                        configuration.members().stream()
-                                                .filter(
-                                                        member ->
-                                                                member.id()
-                                                                        != configuration.nodeId())
-                                                .map(MemberEndpoints::ingress)
-                                                .toList(),
-                                        ClusterTls.fingerprint(tls.readAuthority())))
-                        .join();
+        final AuthoritySurvey others = runDriverUntil(surveyOthers()).join();
+        refuseIfOutnumbered(strangersIn(others), others.own().size());
+    }
+
+    /** Nodes of another cluster refuse this node's links, so they never respond. */
+    private void checkSilentNodes() {
+        if (survey != null && survey.isDone()) {
+            final List<String> strangers = strangersIn(survey.join());
+            survey = null;
+            refuseIfOutnumbered(strangers, configuration.members().size() - 1 - strangers.size());
+        } else if (survey == null && wasEmpty && !linkProblem().isEmpty()) {
+            survey = surveyOthers();
+        }
+    }
+
+    private CompletableFuture<AuthoritySurvey> surveyOthers() {
+        return AuthoritySurvey.of(
+                configuration.members().stream()
+                        .filter(member -> member.id() != configuration.nodeId())
+                        .map(MemberEndpoints::ingress)
+                        .toList(),
+                ClusterTls.fingerprint(configuration.access().tls().readAuthority()));
+    }
+
+    private List<String> strangersIn(final AuthoritySurvey others) {
         final List<String> strangers = new ArrayList<>(others.foreign());
-        if (tls.isRequired()) {
+        if (configuration.access().tls().isRequired()) {
             strangers.addAll(others.plain());
         }
-        // One stray host must not keep a rightful one out.
-        if (strangers.size() > others.own().size()) {
+        return strangers;
+    }
+
+    /** One stray host must not keep a rightful one out. */
+    private void refuseIfOutnumbered(final List<String> strangers, final int rightful) {
+        if (strangers.size() > rightful) {
             throw NodeStartException.badConfiguration(
                     "the cluster at %s does not use the CA in %s, so this host does not join it: move this host's settings and data away, and run 'berth join --replace %s TOKEN'"
                             .formatted(
                                     String.join(", ", strangers),
-                                    tls.authority(),
+                                    configuration.access().tls().authority(),
                                     MemberEndpoints.host(configuration.self().ingress())));
         }
     }
