@@ -95,7 +95,7 @@ public class GroupContext extends MemberContext {
         }
         candidacy = new Candidacy(configuration.failover());
         mover = new MemberMover(configuration.memberList());
-        sessionLimits = new SessionLimits(configuration.maxSessions());
+        sessionLimits = new SessionLimits(StartChecks.sessionLimit(configuration));
         grace =
                 new NewLeaderGrace(
                         sessionLimits::open,

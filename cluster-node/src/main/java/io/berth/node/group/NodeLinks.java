@@ -1,5 +1,6 @@
 package io.berth.node.group;
 
+import io.berth.cluster.SessionLimits;
 import io.berth.link.DatagramLinks;
 import io.berth.link.MemberLists;
 import io.berth.node.member.AccessSettings;
@@ -43,7 +44,14 @@ final class NodeLinks {
                                                 .toList()),
                         new OwnCertificate(configuration.access()),
                         ctx.hasClients(),
-                        SPARE_PEERS + (ctx.hasClients() ? ctx.sessionLimits.ceiling() : 0),
+                        // The leader may admit more sessions than this node would.
+                        SPARE_PEERS
+                                + (ctx.hasClients()
+                                        ? new SessionLimits(
+                                                        StartChecks.highestSessionLimit(
+                                                                configuration))
+                                                .ceiling()
+                                        : 0),
                         visitor ->
                                 ctx.sessionLimits.targets().values().stream()
                                         .filter(target -> target.address() != null)

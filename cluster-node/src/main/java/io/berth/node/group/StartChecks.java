@@ -1,11 +1,13 @@
 package io.berth.node.group;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.berth.code.FileTrees;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeProfile;
 import io.berth.node.member.NodeStartException;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
@@ -23,7 +25,52 @@ final class StartChecks {
     /** The assumed term length of ingress publications. Clients and workers choose the real one. */
     private static final int INGRESS_TERM_LENGTH = 128 << 10;
 
+    /** The session limit if none is set and there is room. With the reserves, 1,000 workers fit. */
+    private static final int GROWN_SESSIONS = 1_024;
+
+    /** A session takes two file handles, and its peer's control requests take more. */
+    private static final int HANDLES_PER_SESSION = 5;
+
     private StartChecks() {}
+
+    /**
+     * Returns the session limit. Unless it is set, it grows with the free shared memory, of which
+     * it leaves half to other processes. With spinning threads, every session slows every cycle.
+     */
+    static int sessionLimit(final NodeConfiguration configuration) {
+        return sessionLimit(
+                configuration,
+                configuration.aeronDir().getParent().toFile().getUsableSpace(),
+                ManagementFactory.getOperatingSystemMXBean()
+                                instanceof UnixOperatingSystemMXBean unix
+                        ? unix.getMaxFileDescriptorCount()
+                        : 0);
+    }
+
+    /** Returns the highest limit that a node with these settings can have on any host. */
+    static int highestSessionLimit(final NodeConfiguration configuration) {
+        return configuration.maySessionsGrow() && configuration.profile() == NodeProfile.DEV
+                ? GROWN_SESSIONS
+                : configuration.maxSessions();
+    }
+
+    static int sessionLimit(
+            final NodeConfiguration configuration, final long freeBytes, final long fileHandles) {
+        final long spareBytes = Math.max(0, freeBytes / 2 - neededSharedMemory(configuration));
+        final long fitting =
+                Math.min(
+                        configuration.maxSessions()
+                                + spareBytes / sessionLength(configuration.egressTermLength()),
+                        fileHandles / HANDLES_PER_SESSION);
+        return (int)
+                Math.max(
+                        configuration.maxSessions(),
+                        Math.min(fitting, highestSessionLimit(configuration)));
+    }
+
+    private static long sessionLength(final int egressTermLength) {
+        return (long) TERMS_PER_BUFFER * (INGRESS_TERM_LENGTH + egressTermLength);
+    }
 
     /** Throws if one of this node's endpoints cannot be bound. */
     static void ports(final NodeConfiguration configuration) {
@@ -104,8 +151,8 @@ final class StartChecks {
             final int egressTermLength,
             final int sessions) {
         final long log = (long) TERMS_PER_BUFFER * logTermLength;
-        final long session = (long) TERMS_PER_BUFFER * (INGRESS_TERM_LENGTH + egressTermLength);
+
         final long ipc = 2L * TERMS_PER_BUFFER * profile.ipcTermLength;
-        return FIXED_SHARED_MEMORY + log + ipc + session * sessions;
+        return FIXED_SHARED_MEMORY + log + ipc + sessionLength(egressTermLength) * sessions;
     }
 }

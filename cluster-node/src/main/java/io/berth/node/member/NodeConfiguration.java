@@ -24,6 +24,8 @@ import java.util.function.Supplier;
 /**
  * A node's validated configuration. Durations are in nanoseconds and lengths in bytes.
  *
+ * @param maxSessions the sessions for which the node must have resources.
+ * @param maySessionsGrow whether the node admits more if it can, because no limit is set.
  * @param electionLimitNs how long an election may stall before the node exits.
  * @param pausesNs for benchmarks: a cluster-wide pause that all timeouts must tolerate.
  * @param codeBytes the disk quota for function code.
@@ -40,6 +42,7 @@ public record NodeConfiguration(
         KeyFile keys,
         AccessSettings access,
         int maxSessions,
+        boolean maySessionsGrow,
         long sessionTimeoutNs,
         long electionLimitNs,
         long pausesNs,
@@ -60,6 +63,14 @@ public record NodeConfiguration(
         ClusterSettings cell) {
     public static final int DEFAULT_SESSIONS = 256;
     public static final long DEFAULT_LOW_STORAGE = 64L << 20;
+
+    private static final String SESSIONS = "berth.sessions.max";
+
+    /**
+     * A session takes 13 of the media driver's 32,768 counters, and 23 when a leader is elected
+     * again.
+     */
+    private static final int MAX_SESSIONS = 1_200;
 
     private static final long SECOND = 1_000_000_000L;
 
@@ -132,7 +143,8 @@ public record NodeConfiguration(
                         failover,
                         keys,
                         access,
-                        properties.number("berth.sessions.max", DEFAULT_SESSIONS, 1, 1_000),
+                        properties.number(SESSIONS, DEFAULT_SESSIONS, 1, MAX_SESSIONS),
+                        properties.text(SESSIONS) == null,
                         sessionTimeoutNs(properties),
                         electionLimitNs(properties, failover),
                         properties.durationNs("berth.bench.pauses", 0, 0, 3_600 * SECOND),

@@ -87,7 +87,7 @@ class NodeLauncherTest {
         properties.setProperty("berth.sessions.max", "many");
         assertEquals(NodeStartException.EXIT_CONFIGURATION, runConfigured());
         assertOneLine(
-                "berth.sessions.max=many is not allowed: expected a whole number from 1 to 1000");
+                "berth.sessions.max=many is not allowed: expected a whole number from 1 to 1200");
     }
 
     @Test

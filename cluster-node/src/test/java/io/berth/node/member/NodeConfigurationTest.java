@@ -104,7 +104,7 @@ class NodeConfigurationTest {
         "berth.failover.profile,slow,default or fast or patient",
         "berth.failover.heartbeat.timeout,10ms,50ms to 5s",
         "berth.failover.heartbeat.interval,190ms,at least 3 times",
-        "berth.sessions.max,1001,1 to 1000",
+        "berth.sessions.max,1201,1 to 1200",
         "berth.session.timeout,10,a duration such as 500ms",
         "berth.session.timeout,10ms,1s to 10m",
         "berth.session.timeout,99999999999999999999s,a duration",
