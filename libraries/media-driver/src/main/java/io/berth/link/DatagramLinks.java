@@ -152,6 +152,11 @@ public final class DatagramLinks implements AutoCloseable {
         return links;
     }
 
+    /** Returns whether a stream carries the requests or the responses of a session. */
+    public static boolean isOfSession(final int streamId) {
+        return streamId == INGRESS_STREAM_ID || streamId >= Claim.FIRST_STREAM;
+    }
+
     public LinkLoop loop() {
         return loop;
     }

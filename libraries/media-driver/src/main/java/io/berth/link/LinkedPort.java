@@ -169,6 +169,11 @@ public final class LinkedPort {
         return owner.peer != null;
     }
 
+    /** Returns whether this is a session's stream, and a link carries it. */
+    public boolean carriesSession(final int sessionId, final int streamId) {
+        return DatagramLinks.isOfSession(streamId) && ownerOf(sessionId, streamId) != null;
+    }
+
     /** Returns the peer whose link carries this stream, or null. */
     LinkPeer ownerOf(final int sessionId, final int streamId) {
         final Owner owner = owners.get(Hashing.compoundKey(sessionId, streamId));

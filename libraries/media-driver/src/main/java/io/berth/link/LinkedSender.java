@@ -46,6 +46,16 @@ public final class LinkedSender {
                 : Outcome.FULL;
     }
 
+    /**
+     * Returns whether links are required for the one destination, so that nothing goes over UDP.
+     */
+    public boolean isOnlyWay() {
+        return links.udp().isRequired()
+                && destinations.size() == 1
+                && !destinations.get(0).isUnresolved()
+                && !links.udp().allows(destinations.get(0).getAddress());
+    }
+
     /** Returns whether this address can ever need a socket. */
     public boolean mayUseUdp(final InetSocketAddress to) {
         // What the nodes announce can change, so only a node is sure.

@@ -310,6 +310,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
                         streamId,
                         Hashing.compoundKey(termId, termOffset),
                         window,
+                        ports.containsKey(0) && ports.get(0).carriesSession(sessionId, streamId),
                         clock.nanoTime())) {
             super.sendStatusMessage(
                     connections, sessionId, streamId, termId, termOffset, window, flags);

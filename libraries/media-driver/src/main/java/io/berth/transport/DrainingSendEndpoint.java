@@ -38,6 +38,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
     private final SocketWaiter waiter;
     private final NanoClock clock;
     private final HeartbeatFilter heartbeats = new HeartbeatFilter();
+    private final LinkedHeartbeats linkedHeartbeats = new LinkedHeartbeats();
     private final Cork cork;
     private final Pinholes pinholes;
     private final SendBurst burst;
@@ -225,7 +226,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
     /** Sends or corks a frame. A redundant heartbeat is dropped but reported as sent. */
     @Override
     public int send(final ByteBuffer frame) {
-        if (heartbeats.isNeedless(frame, clock.nanoTime())) {
+        if (isNeedless(frame)) {
             return frame.remaining();
         }
         if (burst != null) {
@@ -239,6 +240,13 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
             waiter.watch(cork);
         }
         return sent;
+    }
+
+    private boolean isNeedless(final ByteBuffer frame) {
+        return heartbeats.isNeedless(frame, clock.nanoTime())
+                || linked != null
+                        && linked.isOnlyWay()
+                        && linkedHeartbeats.isNeedless(frame, clock.nanoTime());
     }
 
     /** Sends a frame of a response channel. */

@@ -24,7 +24,7 @@ final class HeartbeatFilter {
     }
 
     /** A heartbeat is a bare header with a frame length of 0. */
-    private static boolean isHeartbeat(final ByteBuffer frame) {
+    static boolean isHeartbeat(final ByteBuffer frame) {
         return frame.remaining() == LENGTH && frame.getInt(frame.position()) == 0;
     }
 

@@ -2,23 +2,27 @@ package io.berth.transport;
 
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Hashing;
+import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * Drops redundant status messages. Aeron sends five a second per idle stream, and each wakes a
  * process. A new position or window is sent three times, in case of losses. Later repeats only
- * prove liveness to a sender that waits 5 s, so two of three are dropped.
+ * prove liveness to a sender that waits 5 s, so two of three are dropped. A link rarely loses
+ * anything, so it gets no copies and fewer repeats.
  */
 final class StatusFilter {
+    static final long LINKED_APART_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
+
     private static final long APART_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int COPIES = 3;
 
-    /** Streams that share an entry displace each other, and so are not filtered. */
-    private static final int ENTRIES = 256;
+    /** A stream without a status message for this long has ended. */
+    private static final long FORGET_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private final Entry[] entries = new Entry[ENTRIES];
+    private final Long2ObjectHashMap<Entry> entries = new Long2ObjectHashMap<>();
+    private long tidiedNs;
 
     private static final class Entry {
-        private long stream;
         private long position;
         private int window;
         private int copies;
@@ -33,18 +37,17 @@ final class StatusFilter {
             final int streamId,
             final long position,
             final int window,
+            final boolean isLinked,
             final long nowNs) {
-        final long stream = Hashing.compoundKey(sessionId, streamId);
-        final Entry last = entryOf(stream);
-        if (last.stream != stream || last.position != position || last.window != window) {
-            last.stream = stream;
+        final Entry last = entryOf(Hashing.compoundKey(sessionId, streamId), nowNs);
+        if (last.position != position || last.window != window) {
             last.position = position;
             last.window = window;
             last.copies = 0;
         }
-        if (last.copies < COPIES) {
+        if (last.copies < (isLinked ? 1 : COPIES)) {
             last.copies++;
-        } else if (nowNs - last.sentNs < APART_NS) {
+        } else if (nowNs - last.sentNs < (isLinked ? LINKED_APART_NS : APART_NS)) {
             return true;
         }
         last.sentNs = nowNs;
@@ -53,14 +56,26 @@ final class StatusFilter {
 
     /** A SETUP frame shows that its sender is waiting for a status message. */
     void onSetup(final int sessionId, final int streamId) {
-        entryOf(Hashing.compoundKey(sessionId, streamId)).copies = 0;
+        final Entry last = entries.get(Hashing.compoundKey(sessionId, streamId));
+        if (last != null) {
+            last.copies = 0;
+        }
     }
 
-    private Entry entryOf(final long stream) {
-        final int index = Hashing.hash(stream, ENTRIES - 1);
-        if (entries[index] == null) {
-            entries[index] = new Entry();
+    int size() {
+        return entries.size();
+    }
+
+    private Entry entryOf(final long stream, final long nowNs) {
+        Entry entry = entries.get(stream);
+        if (entry == null) {
+            if (Math.abs(nowNs - tidiedNs) >= FORGET_NS) {
+                tidiedNs = nowNs;
+                entries.values().removeIf(other -> nowNs - other.sentNs >= FORGET_NS);
+            }
+            entry = new Entry();
+            entries.put(stream, entry);
         }
-        return entries[index];
+        return entry;
     }
 }
