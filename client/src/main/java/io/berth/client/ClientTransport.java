@@ -126,6 +126,8 @@ final class ClientTransport implements ClientOutput, AutoCloseable {
     void flushLinks() {
         if (links != null) {
             links.payloads().flush();
+            // A caller that spins never idles, which is where held frames are otherwise sent.
+            links.payloads().flushHeld(0);
         }
     }
 

@@ -5,6 +5,8 @@ import io.berth.link.Dialer;
 import io.berth.link.FrameType;
 import io.berth.link.Link;
 import io.berth.link.LinkTls;
+import io.berth.schemas.payload.MessageHeaderDecoder;
+import io.berth.schemas.payload.ResultAckDecoder;
 import io.berth.schemas.payload.RunDecoder;
 import java.net.InetSocketAddress;
 import java.nio.ByteOrder;
@@ -25,6 +27,7 @@ final class PayloadLink implements Dialer.Owner {
     private final StreamPair kind;
     private final InetSocketAddress address;
     private final Dialer dialer;
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final PayloadConnections.Handler handler;
     private int version = TransferOutput.NOT_CONNECTED;
     private String failure = "";
@@ -56,7 +59,13 @@ final class PayloadLink implements Dialer.Owner {
     }
 
     boolean offer(final DirectBuffer message, final int length) {
-        return isOpen() && dialer.link().send(FrameType.MESSAGE, message, 0, length);
+        if (!isOpen()) {
+            return false;
+        }
+        // The next Run carries an acknowledgement along, which saves the worker a wake-up.
+        return header.wrap(message, 0).templateId() == ResultAckDecoder.TEMPLATE_ID
+                ? dialer.link().hold(FrameType.MESSAGE, message, 0, length)
+                : dialer.link().send(FrameType.MESSAGE, message, 0, length);
     }
 
     boolean hasRoom() {

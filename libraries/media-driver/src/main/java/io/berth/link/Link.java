@@ -40,6 +40,7 @@ public final class Link {
     private boolean isOpen = true;
     private boolean isReady;
     private boolean isUnflushed;
+    private boolean isHeld;
     private int framesRead;
     private long heardNs;
     private long wroteNs;
@@ -117,23 +118,46 @@ public final class Link {
     }
 
     /**
+     * Like {@link #send}, for a frame that can wait for the next one, for up to {@link
+     * LinkLoop#HOLD_NS}. It needs no response, so it is no reason to test the link.
+     */
+    public boolean hold(
+            final int type, final DirectBuffer body, final int offset, final int length) {
+        final ByteBuffer frame = append(type, length);
+        if (frame != null) {
+            body.getBytes(offset, frame, length);
+            if (!isUnflushed && !isHeld) {
+                isHeld = true;
+                loop.onHeld(this);
+            }
+        }
+        return frame != null;
+    }
+
+    /**
      * Queues a frame's header. Returns the little-endian buffer into which the caller must put
      * exactly the body, or null if the link is full or closed.
      */
     public ByteBuffer begin(final int type, final int length) {
+        final ByteBuffer frame = append(type, length);
+        if (frame != null) {
+            if (!isUnflushed) {
+                isUnflushed = true;
+                loop.onUnflushed(this);
+            }
+            askedNs = Math.min(askedNs, loop.runningNs());
+        }
+        return frame;
+    }
+
+    private ByteBuffer append(final int type, final int length) {
         if (outgoing.length() >= BATCH_LENGTH && unwritten.length() == 0) {
             flush();
         }
-        if (!hasRoom()) {
-            return null;
-        }
-        if (!isUnflushed) {
-            isUnflushed = true;
-            loop.onUnflushed(this);
-        }
-        askedNs = Math.min(askedNs, loop.runningNs());
-        return outgoing.withRoomFor(FrameReader.HEADER_LENGTH + length)
-                .putInt(FrameReader.header(type, length));
+        return hasRoom()
+                ? outgoing.withRoomFor(FrameReader.HEADER_LENGTH + length)
+                        .putInt(FrameReader.header(type, length))
+                : null;
     }
 
     /** Closes the socket at once. Frames that are still queued are lost. */
@@ -255,6 +279,10 @@ public final class Link {
 
     void flushQueued() {
         isUnflushed = false;
+        if (isHeld) {
+            isHeld = false;
+            loop.onReleased(this);
+        }
         if (unwritten.length() == 0) {
             flush();
         }

@@ -20,6 +20,9 @@ public final class LinkLoop implements AutoCloseable {
     /** The longest TLS record, with its header and room for any cipher's overhead. */
     static final int RECORD_LENGTH = 17 << 10;
 
+    /** The longest time for which a frame waits for another one to share its packet. */
+    static final long HOLD_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     /**
@@ -41,6 +44,8 @@ public final class LinkLoop implements AutoCloseable {
     private final ArrayDeque<Link> ready = new ArrayDeque<>();
     private final ArrayDeque<Link> unflushed = new ArrayDeque<>();
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+    private final List<Link> held = new ArrayList<>();
+    private long heldSinceNs;
     private long tickedNs;
     private long runningNs;
     private boolean isPolling;
@@ -86,6 +91,24 @@ public final class LinkLoop implements AutoCloseable {
         for (Link link = unflushed.poll(); link != null; link = unflushed.poll()) {
             link.flushQueued();
         }
+    }
+
+    /**
+     * Writes the held frames if they are due. Returns the time until they are, at most {@code
+     * mostNs}.
+     */
+    public long flushHeld(final long mostNs) {
+        if (held.isEmpty()) {
+            return mostNs;
+        }
+        final long leftNs = heldSinceNs + HOLD_NS - clock.nanoTime();
+        if (leftNs > 0) {
+            return Math.min(mostNs, leftNs);
+        }
+        while (!held.isEmpty()) {
+            held.get(held.size() - 1).flushQueued();
+        }
+        return mostNs;
     }
 
     /** Returns whether {@link #poll} has something to do that no socket will announce. */

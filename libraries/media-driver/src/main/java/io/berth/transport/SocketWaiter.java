@@ -161,6 +161,7 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
         }
         for (int i = 0; i < loops.size(); i++) {
             loops.get(i).flush();
+            waitNs = loops.get(i).flushHeld(waitNs);
         }
         // A wait under 1 ms would park, and datagrams could not interrupt it.
         return Math.min(mostNs, Math.max(waitNs, OFTEN_NS));

@@ -23,8 +23,10 @@ import io.berth.proof.harness.LocalLinks;
 import io.berth.proof.harness.Soundness;
 import io.berth.proof.load.BackgroundLoad;
 import io.berth.proof.load.ClientLoadTarget;
+import io.berth.proof.load.LoadCall;
 import io.berth.proof.load.LoadTally;
 import io.berth.proof.load.OpenEndedRate;
+import io.berth.testing.Eventually;
 import io.berth.testing.Http;
 import io.berth.testing.Program;
 import io.berth.testing.TcpRelay;
@@ -36,6 +38,8 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -115,6 +119,31 @@ class LinkedClusterTest {
 
         cluster.berth().ok("invoke echo --async", "\"" + word + "!\"");
         TestCluster.awaitOutput(cluster.berth(), "logs echo", "got " + word + "!");
+    }
+
+    @Test
+    void shouldLetAWorkerForgetTheResultOfAClientThatNeverIdles() {
+        try (TestCluster started = TestCluster.of(oneNode(), LocalLinks::require);
+                ClientLoadTarget target =
+                        new ClientLoadTarget(started.local().handle(), DEADLINE, DEADLINE)) {
+            started.createFunction("short", DEADLINE);
+            final List<LoadCall> ended = new ArrayList<>();
+            // A booked call needs no acknowledgement.
+            target.withoutBookings().function(TENANT, "short");
+            target.listener(ended::add);
+            target.invoke(0, 0, 0, System.nanoTime());
+
+            // The worker would drop the result by itself after 30 s.
+            final LocalProcess worker = started.worker(0);
+            Eventually.await(
+                    Duration.ofSeconds(20),
+                    () -> "the acknowledgement of " + ended,
+                    target::poll,
+                    () ->
+                            !ended.isEmpty()
+                                    && worker.counter("berth-worker-completed") == 1
+                                    && worker.counter("berth-worker-results-kept") == 0);
+        }
     }
 
     @Test
