@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.link.LinkRig.End;
+import io.berth.link.LinkRig.Frame;
 import io.berth.testing.TcpRelay;
 import io.berth.tls.ClusterTls;
 import io.berth.tls.IssuedCertificate;
@@ -46,20 +47,23 @@ class LinkTest {
     private LinkListener listener;
 
     @BeforeEach
-    void listen() throws IOException {
-        listener =
-                rig.own(
-                        new LinkListener(
-                                new InetSocketAddress(LOOPBACK, 0),
-                                server,
-                                LinkTls.ofWorker(() -> shown),
-                                LONGEST_BODY,
-                                link -> {
-                                    final End end = new End();
-                                    end.link = link;
-                                    link.handler(end);
-                                    accepted.add(end);
-                                }));
+    void start() throws IOException {
+        listener = listen(LinkTls.ofWorker(() -> shown));
+    }
+
+    private LinkListener listen(final LinkTls tls) throws IOException {
+        return rig.own(
+                new LinkListener(
+                        new InetSocketAddress(LOOPBACK, 0),
+                        server,
+                        tls,
+                        LONGEST_BODY,
+                        link -> {
+                            final End end = new End();
+                            end.link = link;
+                            link.handler(end);
+                            accepted.add(end);
+                        }));
     }
 
     @AfterEach
@@ -68,8 +72,12 @@ class LinkTest {
     }
 
     private End connect(final int port) {
+        return connect(port, TO_W1);
+    }
+
+    private End connect(final int port, final LinkTls tls) {
         final int before = accepted.size();
-        final End client = rig.dial(port, TO_W1);
+        final End client = rig.dial(port, tls);
         rig.await("the link", () -> client.link != null && accepted.size() > before);
         return client;
     }
@@ -110,6 +118,64 @@ class LinkTest {
             assertArrayEquals(bodies.get(i), accepted.get(0).frames.get(i).body());
         }
         assertEquals(0, client.link.capacity() + accepted.get(0).link.capacity());
+    }
+
+    @Test
+    void shouldHoldAFrameUntilTheNextOneOrItsDeadline() {
+        final End client = connect(listener.port());
+        final LinkLoop loop = rig.loops.get(1);
+        final List<Frame> received = accepted.get(0).frames;
+        final UnsafeBuffer body = new UnsafeBuffer(new byte[1]);
+
+        client.link.hold(FrameType.MESSAGE, body, 0, 1);
+        assertEquals(LinkLoop.HOLD_NS, loop.flushHeld(Long.MAX_VALUE));
+        assertCarries(accepted.get(0), client);
+        assertEquals(List.of(), received);
+        send(client, new byte[2]);
+        rig.await("both frames", () -> received.size() == 2);
+        assertEquals(Long.MAX_VALUE, loop.flushHeld(Long.MAX_VALUE));
+
+        assertCarries(accepted.get(0), client);
+        client.link.hold(FrameType.MESSAGE, body, 0, 1);
+        rig.pass(Duration.ofSeconds(1));
+        loop.flushHeld(Long.MAX_VALUE);
+        rig.await("the held frame", () -> received.size() == 3);
+        assertFalse(client.link.isUnanswered());
+    }
+
+    @Test
+    void shouldServeANodeFirstAndOnlySomeOfManyCallersInOnePoll() throws IOException {
+        final IssuedCertificate ofNode = certificate(MASTER, ServerRole.NODE, DAY);
+        final int port = listen(LinkTls.ofNode(() -> ofNode)).port();
+        final List<End> peers = new ArrayList<>();
+        for (int i = 0; i < 2 * LinkLoop.MAX_LINKS_PER_POLL; i++) {
+            peers.add(connect(port, LinkTls.toNode(CLUSTER)));
+        }
+        peers.add(connect(port, LinkTls.betweenNodes(() -> ofNode)));
+        rig.loops.remove(server);
+        for (final End peer : peers) {
+            send(peer, new byte[1]);
+            rig.turn();
+        }
+
+        assertEquals(LinkLoop.MAX_LINKS_PER_POLL, server.poll());
+        assertEquals(1, accepted.get(peers.size() - 1).frames.size());
+        assertTrue(server.hasWork());
+    }
+
+    @Test
+    void shouldNotHurryToAPeerWhoseProcessHasEnded() {
+        final End client = connect(listener.port());
+        listener.close();
+        accepted.get(0).link.close("its process has ended");
+        rig.await("the end of the link", () -> client.failures.size() == 1);
+        final long beforeNs = System.nanoTime();
+        for (final int failures : List.of(2, 3)) {
+            client.dialer.dial();
+            rig.await("a refusal", () -> client.failures.size() == failures);
+        }
+
+        assertTrue(System.nanoTime() - beforeNs >= Duration.ofMillis(700).toNanos());
     }
 
     @Test

@@ -28,6 +28,7 @@ public final class Dialer implements AutoCloseable {
 
     private long pauseNs;
     private long attemptNs;
+    private boolean hasBeenOpen;
     private boolean isClosed;
 
     /** Learns what happens to the link. */
@@ -111,10 +112,13 @@ public final class Dialer implements AutoCloseable {
                     new Handshake(tls, address, delayNs, over -> loop.execute(() -> onOver(over)));
             attempt = next;
             attemptNs = System.nanoTime() + delayNs;
-            pauseNs = Math.min(Math.max(2 * pauseNs, FIRST_PAUSE_NS), LONGEST_PAUSE_NS);
-            pauseNs -= ThreadLocalRandom.current().nextLong(pauseNs / 4);
+            pauseNs = jittered(Math.min(Math.max(2 * pauseNs, FIRST_PAUSE_NS), LONGEST_PAUSE_NS));
             Handshakes.execute(thread -> thread.add(next));
         }
+    }
+
+    private static long jittered(final long durationNs) {
+        return durationNs - ThreadLocalRandom.current().nextLong(durationNs / 4);
     }
 
     private void abandon() {
@@ -134,6 +138,10 @@ public final class Dialer implements AutoCloseable {
             if (over.failure() == null) {
                 open(over);
             } else if (link == null) {
+                // A peer whose process has ended needs seconds to return, and a whole fleet dials
+                // it.
+                pauseNs =
+                        hasBeenOpen && !over.wasConnected() ? jittered(LONGEST_PAUSE_NS) : pauseNs;
                 owner.onFailed(over.failure(), !over.wasConnected());
             }
         } catch (final IOException failure) {
@@ -144,6 +152,7 @@ public final class Dialer implements AutoCloseable {
 
     private void open(final Handshake done) throws IOException {
         final Link older = link;
+        hasBeenOpen = true;
         link = new Link(loop, done, longestBody, handler);
 
         if (older != null) {

@@ -31,6 +31,7 @@ public final class Link {
     private final SSLEngine engine;
     private final InetSocketAddress remote;
     private final boolean isOfNode;
+    private final boolean isBetweenNodes;
     private final SelectionKey key;
     private final FrameReader frames;
     private final ByteQueue partialRecord = new ByteQueue();
@@ -62,6 +63,10 @@ public final class Link {
         engine = done.engine();
         remote = done.remote();
         isOfNode = done.hasClientCertificate();
+        isBetweenNodes =
+                isOfNode
+                        || engine.getUseClientMode()
+                                && engine.getSession().getLocalCertificates() != null;
         frames = new FrameReader(longestBody, this::onFrame);
         heardNs = loop.runningNs();
         final ByteBuffer early = done.unread();
@@ -82,6 +87,10 @@ public final class Link {
     /** Returns whether the peer that opened this link has shown a node's certificate. */
     boolean isOfNode() {
         return isOfNode;
+    }
+
+    boolean isBetweenNodes() {
+        return isBetweenNodes;
     }
 
     public boolean isOpen() {

@@ -23,7 +23,7 @@ public final class LinkListener implements AutoCloseable {
     static final int MAX_PENDING = 512;
 
     private static final int BACKLOG = 2_048;
-    private static final int ACCEPTS_PER_TURN = 64;
+
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long SHORTAGE_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -72,13 +72,14 @@ public final class LinkListener implements AutoCloseable {
         }
     }
 
+    /**
+     * Takes one connection per turn, so that handshakes finish before new ones begin. A whole fleet
+     * dials a restarted node within a second, and would otherwise delay that node's own links.
+     */
     private void accept(final Handshakes thread) {
         try {
-            for (int i = 0; i < ACCEPTS_PER_TURN; i++) {
-                final SocketChannel accepted = socket.accept();
-                if (accepted == null) {
-                    return;
-                }
+            final SocketChannel accepted = socket.accept();
+            if (accepted != null) {
                 begin(accepted, thread);
             }
         } catch (final IOException noDescriptor) {

@@ -20,6 +20,9 @@ public final class LinkLoop implements AutoCloseable {
     /** The longest TLS record, with its header and room for any cipher's overhead. */
     static final int RECORD_LENGTH = 17 << 10;
 
+    /** A thousand peers that send at once must not delay the heartbeats between nodes. */
+    static final int MAX_LINKS_PER_POLL = 32;
+
     /** The longest time for which a frame waits for another one to share its packet. */
     static final long HOLD_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -74,7 +77,7 @@ public final class LinkLoop implements AutoCloseable {
                 task.run();
                 work++;
             }
-            for (int left = ready.size(); left > 0; left--) {
+            for (int left = Math.min(ready.size(), MAX_LINKS_PER_POLL); left > 0; left--) {
                 work += ready.remove().serve();
             }
             tickIfDue();
@@ -174,7 +177,22 @@ public final class LinkLoop implements AutoCloseable {
     }
 
     void onReady(final Link link) {
-        ready.add(link);
+        if (link.isBetweenNodes()) {
+            ready.addFirst(link);
+        } else {
+            ready.addLast(link);
+        }
+    }
+
+    void onHeld(final Link link) {
+        if (held.isEmpty()) {
+            heldSinceNs = clock.nanoTime();
+        }
+        held.add(link);
+    }
+
+    void onReleased(final Link link) {
+        held.remove(held.lastIndexOf(link));
     }
 
     void onUnflushed(final Link link) {
