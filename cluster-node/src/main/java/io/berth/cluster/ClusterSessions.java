@@ -10,9 +10,12 @@ final class ClusterSessions implements EgressSessions {
     private static final int ADMIN_ACTION_TRIES = 3;
 
     private final Cluster cluster;
+    private final ResponseStreams streams;
 
-    ClusterSessions(final Cluster cluster) {
+    ClusterSessions(final Cluster cluster, final ResponseStreams streams) {
         this.cluster = cluster;
+        this.streams = streams;
+        streams.onStart(cluster);
     }
 
     @Override
@@ -33,9 +36,9 @@ final class ClusterSessions implements EgressSessions {
         if (session == null || session.isClosing()) {
             return Outbox.GONE;
         }
-        long result = session.offer(buffer, offset, length);
+        long result = streams.offer(session, buffer, offset, length);
         for (int i = 1; i < ADMIN_ACTION_TRIES && result == Publication.ADMIN_ACTION; i++) {
-            result = session.offer(buffer, offset, length);
+            result = streams.offer(session, buffer, offset, length);
         }
         if (result > 0) {
             return Outbox.SENT;

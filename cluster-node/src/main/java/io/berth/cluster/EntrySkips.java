@@ -59,4 +59,25 @@ final class EntrySkips {
         point(next + 1);
         return skip;
     }
+
+    static void requireFit(final EntrySkip skip, final long digest) {
+        if (!skip.fits(digest)) {
+            throw new IllegalStateException(
+                    "berth.skip.entry="
+                            + skip
+                            + " was given for another state: the rolling digest here is "
+                            + EntrySkip.digest(digest));
+        }
+    }
+
+    void onSkipped(final long position, final long digestBefore, final long digestAfter) {
+        log.accept(
+                "the entry at log position "
+                        + position
+                        + " was skipped because of berth.skip.entry: rolling digest "
+                        + EntrySkip.digest(digestBefore)
+                        + " before, "
+                        + EntrySkip.digest(digestAfter)
+                        + " after");
+    }
 }

@@ -57,6 +57,7 @@ public final class PlacementClusteredService implements ClusteredService {
     private final long startedNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
 
     private Runnable onLoaded = () -> {};
+    private ResponseStreams streams = ResponseStreams.OF_AERON;
     private volatile boolean hasQueued;
     private Cluster cluster;
     private ServiceCounters counters;
@@ -123,13 +124,18 @@ public final class PlacementClusteredService implements ClusteredService {
         return this;
     }
 
+    public PlacementClusteredService responseStreams(final ResponseStreams ofNode) {
+        streams = ofNode;
+        return this;
+    }
+
     @Override
     public void onStart(final Cluster cluster, final Image snapshotImage) {
         this.cluster = cluster;
         counters = new ServiceCounters(cluster.aeron());
         counters.set(ServiceCounters.Kind.NEWEST_FEATURE_LEVEL, FeatureLevel.NEWEST);
         timers = new ClusterTimers(cluster, SystemNanoClock.INSTANCE);
-        final ClusterSessions sessions = new ClusterSessions(cluster);
+        final ClusterSessions sessions = new ClusterSessions(cluster, streams);
         final Events events = new Events();
         outbox =
                 new Outbox(
@@ -182,6 +188,7 @@ public final class PlacementClusteredService implements ClusteredService {
 
     @Override
     public void onSessionOpen(final ClientSession session, final long timestamp) {
+        streams.onSessionOpen(session);
         access.onSessionOpen(session.id(), session.encodedPrincipal());
         roster.onSessionOpen(session.id(), session.responseChannel(), session.responseStreamId());
     }
@@ -190,6 +197,7 @@ public final class PlacementClusteredService implements ClusteredService {
     public void onSessionClose(
             final ClientSession session, final long timestamp, final CloseReason closeReason) {
         final long sessionId = session.id();
+        streams.onSessionClose(sessionId);
         access.onSessionClose(sessionId);
         roster.onSessionClose(sessionId);
         publisher.onSessionClosed(sessionId);
@@ -314,6 +322,7 @@ public final class PlacementClusteredService implements ClusteredService {
             }
             snapshotTurn.onTerm(logSessionId);
             leadership.onTerm(leadershipTermId, leaderMemberId, timestamp);
+            streams.onNewTerm(leadershipTermId);
             publisher.onNewTerm(leadershipTermId);
             holder.onNewTerm(leadershipTermId);
             demand.onNewTerm(leadershipTermId);
@@ -436,6 +445,7 @@ public final class PlacementClusteredService implements ClusteredService {
 
     @Override
     public void onRoleChange(final Cluster.Role newRole) {
+        streams.onRoleChange(newRole == Cluster.Role.LEADER);
         journal.leads(newRole == Cluster.Role.LEADER);
         sessionLimits.setTakenOver(newRole == Cluster.Role.LEADER);
         if (newRole != Cluster.Role.LEADER) {
@@ -456,31 +466,17 @@ public final class PlacementClusteredService implements ClusteredService {
     private boolean isLeftOut() {
         digestBefore = heart.rollingDigest();
         final EntrySkip skip = skips.take(cluster.logPosition());
-        if (skip == null) {
-            return false;
+        if (skip != null) {
+            EntrySkips.requireFit(skip, digestBefore);
         }
-        if (!skip.fits(digestBefore)) {
-            throw new IllegalStateException(
-                    "berth.skip.entry="
-                            + skip
-                            + " was given for another state: the rolling digest here is "
-                            + EntrySkip.digest(digestBefore));
-        }
-        return true;
+        return skip != null;
     }
 
     private void onLeftOut() {
         final long position = cluster.logPosition();
         final long digestAfter = heart.rollingDigest();
         counters.skipped(position, digestBefore, digestAfter);
-        log.accept(
-                "the entry at log position "
-                        + position
-                        + " was skipped because of berth.skip.entry: rolling digest "
-                        + EntrySkip.digest(digestBefore)
-                        + " before, "
-                        + EntrySkip.digest(digestAfter)
-                        + " after");
+        skips.onSkipped(position, digestBefore, digestAfter);
     }
 
     /** Carries out the entry's requested effects, now that the state is consistent. */

@@ -5,6 +5,7 @@ import io.berth.cluster.PlacementCertifier;
 import io.berth.cluster.PlacementClusteredService;
 import io.berth.cluster.ServiceWindow;
 import io.berth.node.access.AccessKeeper;
+import io.berth.node.aeron.PreparedResponses;
 import io.berth.node.control.HintSender;
 import io.berth.node.group.GroupContext;
 import io.berth.node.member.NodeConfiguration;
@@ -28,6 +29,7 @@ public final class PlacementContext extends GroupContext {
     private boolean initialiseCell = true;
     private volatile ServiceWindow window;
     private IntSupplier release = () -> 0;
+    private boolean ownsResponses;
     private CodeKeeper code;
 
     public PlacementContext(final NodeConfiguration configuration) {
@@ -74,6 +76,11 @@ public final class PlacementContext extends GroupContext {
     }
 
     @Override
+    protected boolean ownsResponses() {
+        return ownsResponses;
+    }
+
+    @Override
     protected IntSupplier betweenCycles() {
         return release;
     }
@@ -87,6 +94,15 @@ public final class PlacementContext extends GroupContext {
             if (waits() != null) {
                 waits().hasQueued(ours::hasQueued);
                 storage().durability().wakeServiceBy(waits()::interruptServiceWait);
+                final PreparedResponses responses =
+                        new PreparedResponses(waits().streams(), waits()::isElecting);
+                ours.responseStreams(responses);
+                ownsResponses = true;
+                release =
+                        () -> {
+                            responses.poll(System.nanoTime());
+                            return ours.releaseResponses();
+                        };
             }
         }
         return running;

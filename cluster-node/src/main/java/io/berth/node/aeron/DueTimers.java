@@ -4,6 +4,7 @@ import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.TimerService;
 import io.aeron.cluster.TimerServiceSupplier;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
@@ -14,6 +15,12 @@ public final class DueTimers implements TimerServiceSupplier {
     private static final long NONE = Long.MAX_VALUE;
 
     private final Long2LongHashMap deadlines = new Long2LongHashMap(NONE);
+    private IntSupplier afterPoll = () -> 0;
+
+    /** Sets work that follows each poll of the timers. */
+    void afterPoll(final IntSupplier work) {
+        afterPoll = work;
+    }
 
     @Override
     public TimerService newInstance(
@@ -48,7 +55,7 @@ public final class DueTimers implements TimerServiceSupplier {
 
         @Override
         public int poll(final long now) {
-            return timers.poll(now);
+            return timers.poll(now) + afterPoll.getAsInt();
         }
 
         @Override

@@ -1,9 +1,12 @@
 package io.berth.node.aeron;
 
+import io.aeron.CommonContext;
 import io.aeron.Counter;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.Cluster;
+import io.berth.transport.ActiveStreams;
 import io.berth.transport.ArrivalListener;
 import io.berth.transport.ParkingWaiter;
 import io.berth.transport.ProcessClock;
@@ -13,6 +16,7 @@ import io.berth.transport.WakingIdleStrategy;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -30,6 +34,11 @@ public final class NodeWaits implements AutoCloseable {
     private final boolean syncsLog;
     private final EntryArrival arrival = new EntryArrival();
     private final DueTimers timers = new DueTimers();
+    private final ActiveStreams streams =
+            new ActiveStreams(
+                    AeronCluster.Configuration.ingressStreamId(),
+                    // Only the channels of sessions name an interface.
+                    channel -> channel.contains(CommonContext.INTERFACE_PARAM_NAME + '='));
     private volatile Counter electionState;
     private volatile BooleanSupplier hasQueued = () -> true;
     private volatile LongSupplier serviceDueNs = () -> SERVICE_LONGEST_NS;
@@ -82,6 +91,11 @@ public final class NodeWaits implements AutoCloseable {
         return syncsLog ? arrival : null;
     }
 
+    /** Returns what decides which streams the node's thread visits. */
+    public ActiveStreams streams() {
+        return streams;
+    }
+
     public SocketWaiter node() {
         return node;
     }
@@ -106,7 +120,7 @@ public final class NodeWaits implements AutoCloseable {
                 new WaitingIdleStrategy(
                         node,
                         () ->
-                                looksOften() || setupRepeater.isPending() || arrival.isPartial()
+                                isElecting() || setupRepeater.isPending() || arrival.isPartial()
                                         ? WaitingIdleStrategy.SHORT_NS
                                         : untilDueNs(),
                         this::wakeService));
@@ -117,7 +131,7 @@ public final class NodeWaits implements AutoCloseable {
         return new WaitingIdleStrategy(
                         service,
                         () ->
-                                looksOften()
+                                isElecting()
                                         ? WaitingIdleStrategy.SHORT_NS
                                         : Math.min(SERVICE_LONGEST_NS, serviceDueNs.getAsLong()),
                         node::wake)
@@ -140,13 +154,14 @@ public final class NodeWaits implements AutoCloseable {
         return Math.min(longestNs, Math.max(0, untilTimerNs) + WaitingIdleStrategy.SHORT_NS);
     }
 
-    private boolean looksOften() {
+    /** Returns whether an election is in progress, or the node has not started yet. Thread-safe. */
+    public boolean isElecting() {
         final Counter state = electionState;
         return state == null || state.isClosed() || state.get() != ElectionState.CLOSED.code();
     }
 
     private void wakeService() {
-        if (looksOften()) {
+        if (isElecting()) {
             service.wake();
             return;
         }
@@ -173,6 +188,11 @@ public final class NodeWaits implements AutoCloseable {
                     arrival.onDatagram(endsMessage, nowNs);
                 }
             }
+        }
+
+        @Override
+        public void onFrame(final DirectBuffer frame, final int length) {
+            streams.onFrame(frame, length);
         }
 
         @Override

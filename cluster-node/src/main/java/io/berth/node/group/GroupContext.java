@@ -20,6 +20,7 @@ import io.berth.cluster.SessionLimits;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.node.access.IngressGuard;
 import io.berth.node.access.SessionAuthenticator;
+import io.berth.node.aeron.ActiveIngress;
 import io.berth.node.aeron.Candidacy;
 import io.berth.node.aeron.ElectionPatience;
 import io.berth.node.aeron.NewLeaderGrace;
@@ -81,6 +82,7 @@ public class GroupContext extends MemberContext {
     private IngressGuard guard;
     private boolean concluded;
     private NodeWaits waits;
+    private ActiveIngress ingress;
     private SetupRepeater setupRepeater;
     private DriverDirectory driverDirectory;
     private File marksDir;
@@ -325,6 +327,10 @@ public class GroupContext extends MemberContext {
     void installHooks(final ConsensusModule module) {
         stepDown.install(module);
         guard.install(module, stepDown::pausesIngress);
+        if (waits != null) {
+            ingress = new ActiveIngress(waits.streams());
+            ingress.install(module, waits.timers());
+        }
         grace.install(module);
         candidacy.install(module);
         mover.install(module);
@@ -335,6 +341,9 @@ public class GroupContext extends MemberContext {
         candidacy.afterCycle(nowNs);
         stepDown.afterCycle(nowNs);
         mover.afterCycle();
+        if (ingress != null) {
+            ingress.afterCycle();
+        }
     }
 
     private void endLateCandidate() {
@@ -395,6 +404,7 @@ public class GroupContext extends MemberContext {
                 .clusterDir(clusterDir())
                 .markFileDir(marksDir)
                 .clusteredService(running)
+                .isRespondingService(!ownsResponses())
                 .serviceName(serviceName())
                 .epochClock(ProcessClock.INSTANCE)
                 .archiveContext(archiveClientContext().idleStrategy(newAwaitingStrategy()))
@@ -414,6 +424,11 @@ public class GroupContext extends MemberContext {
     /** Returns the work of the service's thread outside Aeron's callbacks. */
     protected IntSupplier betweenCycles() {
         return hosted::betweenCycles;
+    }
+
+    /** Returns whether the service from {@link #newService} opens its own response publications. */
+    protected boolean ownsResponses() {
+        return false;
     }
 
     protected String serviceName() {

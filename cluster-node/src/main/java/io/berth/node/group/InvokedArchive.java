@@ -55,6 +55,10 @@ final class InvokedArchive implements Agent, AutoCloseable {
         return invoker;
     }
 
+    Aeron aeron() {
+        return archive.context().aeron();
+    }
+
     @Override
     public int doWork() {
         return arrival == null ? driver.invoke() + archive.invoker().invoke() : doSyncedWork();

@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
+import io.berth.node.aeron.DriverEvents;
 import io.berth.node.aeron.SessionWarmUp;
 import io.berth.node.member.NodeStartException;
 import io.berth.transport.LinkedDriver;
@@ -89,7 +90,11 @@ final class InvokedNodeRuntime implements AeronRuntime {
     private void launch() {
         driver = PrivateDriver.launch(ctx.driverContext());
         ctx.makeDirectories();
-        final AgentInvoker driverInvoker = LinkedDriver.invoker(driver, ctx.waits().node());
+        final AgentInvoker cycle =
+                ctx.hasClients()
+                        ? ctx.waits().streams().invokerOf(driver)
+                        : driver.sharedAgentInvoker();
+        final AgentInvoker driverInvoker = LinkedDriver.invoker(driver, cycle, ctx.waits().node());
         archive = InvokedArchive.launch(ctx, driverInvoker);
         aeron =
                 Aeron.connect(
@@ -111,12 +116,19 @@ final class InvokedNodeRuntime implements AeronRuntime {
         final AgentInvoker consensusInvoker = consensusModule.conductorAgentInvoker();
         final IdleStrategy idleStrategy = ctx.waits().ofNode(ctx.setupRepeater());
         while (!stopConsensus) {
-            idleStrategy.idle(archive.invoker().invoke() + consensusInvoker.invoke());
+            idleStrategy.idle(
+                    archive.invoker().invoke() + consensusInvoker.invoke() + drainEvents());
             if (consensusInvoker.isClosed() || archive.isClosed()) {
                 ctx.terminationHook().run();
                 return;
             }
         }
+    }
+
+    private int drainEvents() {
+        return ctx.waits().streams().areMany()
+                ? DriverEvents.drain(aeron) + DriverEvents.drain(archive.aeron())
+                : 0;
     }
 
     private void shutDown() {

@@ -18,14 +18,31 @@ import java.lang.reflect.Method;
  */
 public enum AeronMember {
     AERON_DIRECTORY(DRIVER, "CommonContext", "File aeronDirectory"),
-    CONDUCTOR_PROXY(
-            DRIVER, "driver.MediaDriver$Context", "DriverConductorProxy driverConductorProxy"),
-    RECEIVER_PROXY(DRIVER, "driver.MediaDriver$Context", "ReceiverProxy receiverProxy"),
+    RECEIVER_PROXY(DRIVER, Owners.CONTEXT, "ReceiverProxy receiverProxy"),
     RECEIVER(DRIVER, "driver.ReceiverProxy", "Receiver receiver"),
     PUBLICATION_IMAGES(DRIVER, "driver.Receiver", "PublicationImage[] publicationImages"),
-    STATUS_DEADLINE(DRIVER, "driver.PublicationImage", "long nextSmDeadlineNs"),
+    STATUS_DEADLINE(DRIVER, Owners.IMAGE, "long nextSmDeadlineNs"),
     TIME_OF_LAST_SETUP(DRIVER, "driver.NetworkPublication", "long timeOfLastSetupNs"),
     SEND(DRIVER, "driver.NetworkPublication", "int send", long.class),
+
+    CONTROL_POLLER(DRIVER, Owners.CONTEXT, "ControlTransportPoller controlTransportPoller"),
+    DATA_POLLER(DRIVER, Owners.CONTEXT, "DataTransportPoller dataTransportPoller"),
+    CLIENT_COMMANDS(DRIVER, Owners.CONTEXT, "RingBuffer toDriverCommands"),
+    SENDER_PROXY(DRIVER, Owners.CONTEXT, "SenderProxy senderProxy"),
+    SENDER(DRIVER, "driver.SenderProxy", "Sender sender"),
+    NETWORK_PUBLICATIONS(DRIVER, "driver.Sender", "NetworkPublication[] networkPublications"),
+    CONDUCTOR_PROXY(DRIVER, Owners.CONTEXT, "DriverConductorProxy driverConductorProxy"),
+    CONDUCTOR_COMMANDS(
+            DRIVER, "driver.DriverConductorProxy", "ManyToOneConcurrentLinkedQueue commandQueue"),
+    DRIVER_CONDUCTOR(DRIVER, "driver.DriverConductorProxy", "DriverConductor driverConductor"),
+    COMMAND_ADAPTER(DRIVER, "driver.DriverConductor", "ClientCommandAdapter clientCommandAdapter"),
+    RECEIVE_COMMAND(DRIVER, "driver.ClientCommandAdapter", "int receive()"),
+    IPC_PUBLICATIONS(DRIVER, "driver.DriverConductor", "ArrayList ipcPublications"),
+    UPDATE_IPC_LIMIT(DRIVER, "driver.IpcPublication", "int updatePublisherPositionAndLimit()"),
+    UPDATE_LIMIT(DRIVER, "driver.NetworkPublication", "int updatePublisherPositionAndLimit()"),
+    TRACK_REBUILD(DRIVER, Owners.IMAGE, "int trackRebuild", long.class),
+    SEND_STATUS(DRIVER, Owners.IMAGE, "int sendPendingStatusMessage", long.class),
+    SEND_NAK(DRIVER, Owners.IMAGE, "int processPendingLoss()"),
 
     NODES_BY_ID(SESSION, "cluster.client.AeronCluster", "Int2ObjectHashMap endpointByIdMap"),
     NODE_ENDPOINT(SESSION, "cluster.client.AeronCluster$MemberIngress", "String endpoint"),
@@ -44,6 +61,8 @@ public enum AeronMember {
             CONSENSUS,
             "cluster.IngressAdapter",
             "ControlledFragmentAssembler udpFragmentAssembler"),
+    INGRESS_SUBSCRIPTION(CONSENSUS, "cluster.IngressAdapter", "Subscription subscription"),
+    INGRESS_LIMIT(CONSENSUS, "cluster.IngressAdapter", "int fragmentPollLimit"),
     CONSENSUS_ASSEMBLER(
             CONSENSUS, "cluster.ConsensusAdapter", "FragmentAssembler fragmentAssembler"),
     LOG_PUBLICATION(CONSENSUS, "cluster.LogPublisher", "ExclusivePublication publication"),
@@ -80,6 +99,8 @@ public enum AeronMember {
     }
 
     private static final class Owners {
+        static final String CONTEXT = "driver.MediaDriver$Context";
+        static final String IMAGE = "driver.PublicationImage";
         static final String AGENT = "cluster.ConsensusModuleAgent";
         static final String MEMBER = "cluster.ClusterMember";
     }
@@ -90,7 +111,10 @@ public enum AeronMember {
     private final Class<?>[] parameters;
     private volatile AccessibleObject found;
 
-    /** The declaration has a simple type name and a name. Only a method has parameters. */
+    /**
+     * The declaration has a simple type name and a name. A method has parameters, or else ends in
+     * "()".
+     */
     AeronMember(
             final Component component,
             final String className,
@@ -139,7 +163,10 @@ public enum AeronMember {
     /** Returns the name in the checklist, such as {@code MediaDriver.Context.receiverProxy}. */
     public String nameInAeron() {
         return className.substring(className.lastIndexOf('.') + 1).replace('$', '.')
-                + declaration.substring(declaration.indexOf(' ')).replace(' ', '.');
+                + declaration
+                        .substring(declaration.indexOf(' '))
+                        .replace(' ', '.')
+                        .replace("()", "");
     }
 
     private AccessibleObject lookUp() {
@@ -151,7 +178,7 @@ public enum AeronMember {
 
     static AccessibleObject find(
             final String className, final String declaration, final Class<?>... parameters) {
-        final String[] typeAndName = declaration.split(" ");
+        final String[] typeAndName = declaration.split("[ (]");
         try {
             final Class<?> owner =
                     Class.forName(
@@ -159,7 +186,7 @@ public enum AeronMember {
                             false,
                             AeronMember.class.getClassLoader());
             final AccessibleObject member =
-                    parameters.length == 0
+                    parameters.length == 0 && !declaration.endsWith("()")
                             ? field(owner, typeAndName[1])
                             : owner.getDeclaredMethod(typeAndName[1], parameters);
             final Class<?> type =

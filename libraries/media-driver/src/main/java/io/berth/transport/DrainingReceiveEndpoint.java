@@ -146,6 +146,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
         try {
             if (isValidFrame(buffer, length)) {
                 wrap(buffer);
+                receiveHook(buffer, length, source);
                 dispatch(buffer, length, source, index);
             }
         } catch (final RuntimeException problem) {
@@ -235,6 +236,14 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             socket.isReadable = source != null;
         }
         return source;
+    }
+
+    @Override
+    public void receiveHook(
+            final UnsafeBuffer buffer, final int length, final InetSocketAddress source) {
+        if (listener != null) {
+            listener.onFrame(buffer, length);
+        }
     }
 
     @Override

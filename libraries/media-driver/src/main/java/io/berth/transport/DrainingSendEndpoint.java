@@ -297,6 +297,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
         try {
             if (isValidFrame(buffer, length)) {
                 wrap(buffer);
+                receiveHook(buffer, length, source);
                 dispatch(buffer, length, source);
             }
         } catch (final RuntimeException problem) {
@@ -332,6 +333,14 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
                                 buffer, connectAddress == null ? source : connectAddress)
                 ? source
                 : null;
+    }
+
+    @Override
+    public void receiveHook(
+            final UnsafeBuffer buffer, final int length, final InetSocketAddress source) {
+        if (waiter != null && waiter.listener() != null) {
+            waiter.listener().onFrame(buffer, length);
+        }
     }
 
     @Override

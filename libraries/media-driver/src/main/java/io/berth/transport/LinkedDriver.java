@@ -16,14 +16,20 @@ public final class LinkedDriver {
 
     /** Returns what runs a driver without a thread of its own. */
     public static AgentInvoker invoker(final MediaDriver driver, final SocketWaiter waiter) {
+        return invoker(driver, driver.sharedAgentInvoker(), waiter);
+    }
+
+    /** The same for a driver whose duty cycle is run by the given invoker. */
+    public static AgentInvoker invoker(
+            final MediaDriver driver, final AgentInvoker cycle, final SocketWaiter waiter) {
         if (waiter == null || waiter.links() == null) {
-            return driver.sharedAgentInvoker();
+            return cycle;
         }
         final AgentInvoker invoker =
                 new AgentInvoker(
                         driver.context().countedErrorHandler(),
                         null,
-                        new Cycle(driver.sharedAgentInvoker(), waiter.links().loop()));
+                        new Cycle(cycle, waiter.links().loop()));
         invoker.start();
         return invoker;
     }
