@@ -10,6 +10,7 @@ import io.berth.node.control.ControlServer;
 import io.berth.node.member.Membership;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeLocks;
+import io.berth.node.member.NodeProfile;
 import io.berth.node.member.NodeStartException;
 import io.berth.node.member.RestartMode;
 import io.berth.node.network.NetworkRoutes;
@@ -115,6 +116,9 @@ public final class NodeLauncher {
                 final GroupMember member = members.load(file, line -> log(err, line));
                 if (ownsProcess) {
                     ClusterTls.useInProcess(member.configuration().access().tls());
+                    if (member.configuration().profile() == NodeProfile.DEV) {
+                        DriverSetup.readOnlyReadableSocketsIfFew();
+                    }
                 }
                 final int code = runNode(member);
                 final boolean startsAgain =

@@ -52,6 +52,9 @@ public final class DriverSetup {
     /** An iteration threshold at which Aeron always polls endpoints instead of selecting. */
     private static final String ALL_SOCKETS = Integer.toString(Integer.MAX_VALUE);
 
+    /** The most sockets that are cheaper to visit than to select. */
+    private static final String FEW_SOCKETS = "48";
+
     /** The longest datagram in bytes. With the headers of UDP and IPv6, it fits an MTU of 1,280. */
     public static final int DATAGRAM_LENGTH = 1_216;
 
@@ -213,9 +216,18 @@ public final class DriverSetup {
                 .putIfAbsent(TransportPoller.ITERATION_THRESHOLD_PROP_NAME, ALL_SOCKETS);
     }
 
+    /**
+     * Like {@link #readOnlyReadableSockets}, for a driver that may have a socket for each of many
+     * sessions. It then selects instead.
+     */
+    public static void readOnlyReadableSocketsIfFew() {
+        System.getProperties()
+                .putIfAbsent(TransportPoller.ITERATION_THRESHOLD_PROP_NAME, FEW_SOCKETS);
+    }
+
     static boolean readsOnlyReadableSockets() {
-        return ALL_SOCKETS.equals(
-                System.getProperty(TransportPoller.ITERATION_THRESHOLD_PROP_NAME));
+        final String threshold = System.getProperty(TransportPoller.ITERATION_THRESHOLD_PROP_NAME);
+        return ALL_SOCKETS.equals(threshold) || FEW_SOCKETS.equals(threshold);
     }
 
     /**

@@ -45,8 +45,15 @@ public final class LinkedDriver {
             if (driver.isClosed()) {
                 throw new AgentTerminationException("the media driver has stopped");
             }
-            final int work = links.poll() + driver.invoke();
+            // Searching for readable links comes last, so that it does not delay what is to be
+            // sent.
+            final boolean hasNews = links.hasWork();
+            int work = (hasNews ? links.poll() : 0) + driver.invoke();
             links.flush();
+            if (!hasNews) {
+                work += links.poll();
+                links.flush();
+            }
             return work;
         }
 

@@ -210,6 +210,10 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
     }
 
     private void selectNow(final Consumer<SelectionKey> action) {
+        // The driver's sender runs before its receiver, whose search must not delay the frames.
+        if (links != null) {
+            links.loop().flush();
+        }
         selections++;
         try {
             selector.selectNow(action);
