@@ -29,7 +29,7 @@ import org.agrona.concurrent.status.CountersReader;
  *
  * @param pid the media driver's pid; the file outlives a killed process.
  * @param heartbeatMs the driver's last heartbeat in epoch milliseconds, updated about every second.
- * @param byLabel the values by full label; the newest counter wins.
+ * @param byLabel the values by full label, except those of single streams; the newest counter wins.
  * @param byType the values by type ID; the newest counter wins.
  * @param allocated the number of counters in use.
  * @param errors the total errors of media driver, archive, consensus module and service.
@@ -110,22 +110,38 @@ public record CounterFile(
                 StandardCharsets.US_ASCII);
     }
 
+    /**
+     * A node has 13 such counters for each session, and reading their labels would take most of the
+     * time.
+     */
+    private static boolean isOfOneStream(final int typeId) {
+        return typeId > AeronCounters.DRIVER_SYSTEM_COUNTER_TYPE_ID
+                        && typeId < AeronCounters.ARCHIVE_RECORDING_POSITION_TYPE_ID
+                || typeId == AeronCounters.CLUSTER_SESSION_TYPE_ID;
+    }
+
     private static CounterFile read(final ByteBuffer mapped) {
         final DirectBuffer metaData = CncFileDescriptor.createMetaDataBuffer(mapped);
         final CountersReader reader = counters(mapped);
         final Map<String, Long> byLabel = new TreeMap<>();
         final Map<Integer, Long> byType = new TreeMap<>();
         final long[] sums = new long[2];
-        reader.forEach(
-                (counterId, typeId, keyBuffer, label) -> {
-                    final long value = reader.getCounterValue(counterId);
-                    byLabel.put(label, value);
-                    byType.put(typeId, value);
-                    sums[0]++;
-                    if (ERROR_TYPES.contains(typeId)) {
-                        sums[1] += value;
-                    }
-                });
+        for (int id = 0;
+                id <= reader.maxCounterId()
+                        && reader.getCounterState(id) != CountersReader.RECORD_UNUSED;
+                id++) {
+            if (reader.getCounterState(id) != CountersReader.RECORD_ALLOCATED) {
+                continue;
+            }
+            sums[0]++;
+            final int typeId = reader.getCounterTypeId(id);
+            if (!isOfOneStream(typeId)) {
+                final long value = reader.getCounterValue(id);
+                byLabel.put(reader.getCounterLabel(id), value);
+                byType.put(typeId, value);
+                sums[1] += ERROR_TYPES.contains(typeId) ? value : 0;
+            }
+        }
         final long driverErrors = reader.getCounterValue(SystemCounterDescriptor.ERRORS.id());
         final long heartbeatMs =
                 new ManyToOneRingBuffer(
