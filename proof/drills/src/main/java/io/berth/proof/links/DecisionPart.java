@@ -5,6 +5,7 @@ import io.berth.errors.Failure;
 import io.berth.ops.local.ClusterStarter;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.load.BackgroundLoad;
+import io.berth.proof.load.ClientLoadTarget;
 import io.berth.proof.load.LatencySummary;
 import io.berth.proof.load.LoadCall;
 import java.time.Duration;
@@ -21,9 +22,6 @@ public final class DecisionPart extends LinksBench {
     private static final int SANDBOXES = 512;
     private static final int CONCURRENCY = 100_000;
     private static final Duration DEADLINE = Duration.ofSeconds(30);
-
-    /** Longer than the load's longest wait, so that a turn's first call is not late. */
-    private static final long NOTICE_NS = Duration.ofMillis(20).toNanos();
 
     /** An installed node has both compilers, and only the second one uses AES instructions. */
     private static final String BOTH_COMPILERS = "-XX:TieredStopAtLevel=4";
@@ -62,6 +60,7 @@ public final class DecisionPart extends LinksBench {
         private final Transport transport;
         private final Bursts bursts = new Bursts();
         private final Queue<LoadCall> ended = new ConcurrentLinkedQueue<>();
+        private final ClientLoadTarget target;
         private final BackgroundLoad load;
 
         Caller(final Transport transport) {
@@ -72,21 +71,13 @@ public final class DecisionPart extends LinksBench {
                     ClusterStarter.WARM_UP);
             harness.setTenant(TENANT, CONCURRENCY);
             harness.createFunction(provisioned(TENANT, FUNCTION, SANDBOXES));
-            load =
-                    harness.own(
-                            new BackgroundLoad(
-                                    bursts,
-                                    harness.connect(DEADLINE, TENANT, List.of(FUNCTION))
-                                            .withoutBookings(),
-                                    DEADLINE,
-                                    ended::add));
+            target = harness.connect(DEADLINE, TENANT, List.of(FUNCTION)).withoutBookings();
+            load = harness.own(new BackgroundLoad(bursts, target, DEADLINE, ended::add));
         }
 
         LatencySummary turn(final int rate) {
-            final long loadStartNs = load.startNs();
             final int calls =
-                    bursts.begin(System.nanoTime() + NOTICE_NS - loadStartNs, rate, turns.length());
-            pass(turns.length());
+                    bursts.run(load.startNs(), rate, turns.length(), target.client()::wake);
             await(
                     transport + ": the calls to finish",
                     () -> ended.size() >= calls || load.isOver());
