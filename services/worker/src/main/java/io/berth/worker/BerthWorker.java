@@ -72,6 +72,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -325,11 +326,11 @@ public final class BerthWorker {
      * Starts to ask for a certificate, and accepts links with it if they are on. Returns null
      * without TLS.
      */
-    private static ControlTls tls(
+    static ControlTls tls(
             final WorkerContext context,
             final WorkerAgent agent,
             final WorkerDriver driver,
-            final ProcessLog log) {
+            final Consumer<String> log) {
         if (!context.tls().isOn()) {
             return null;
         }

@@ -56,7 +56,7 @@ public final class WorkerAgent implements Agent {
     private static final long REST_PUBLISH_INTERVAL_NS = 250_000_000L;
 
     /** The longest idle wait, well below the session's keep-alive interval of about a second. */
-    private static final long LONGEST_WAIT_NS = 250_000_000L;
+    static final long LONGEST_WAIT_NS = 250_000_000L;
 
     /**
      * The timeout of an urgent connection attempt. An attempt that a node ignores must not outlast

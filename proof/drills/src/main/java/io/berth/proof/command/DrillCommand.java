@@ -87,8 +87,8 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
     @Option(
             names = "--fleet",
             paramLabel = "N",
-            description = "Number of workers of the drill 'fleet', 1 to 240 (default: 240).")
-    private int fleet = SyntheticFleet.MAX_WORKERS;
+            description = "Number of workers of the drill 'fleet', 1 to 1000 (default: 240).")
+    private int fleet = FleetDrill.WORKERS;
 
     @Option(
             names = "--gaps",

@@ -6,7 +6,6 @@ import io.berth.proof.disk.CorruptionDrill;
 import io.berth.proof.disk.PowerLossDrill;
 import io.berth.proof.events.EventDrills;
 import io.berth.proof.harness.Drill;
-import io.berth.proof.harness.SyntheticFleet;
 import io.berth.proof.outage.OutageDrill;
 import io.berth.proof.overload.NeighbourDrills;
 import io.berth.proof.overload.OverloadDrill;
@@ -45,7 +44,7 @@ public final class Drills {
                     WorkerDrills.zoneLoss(),
                     ClientDrills.kill(TEN_S, TEN_S),
                     ClientDrills.sessions(ClientDrills.SESSIONS),
-                    FleetDrill.of(SyntheticFleet.MAX_WORKERS, FleetDrill.GAPS),
+                    FleetDrill.of(FleetDrill.WORKERS, FleetDrill.GAPS),
                     RestoreDrill.of(true),
                     PowerLossDrill.of(PowerLossDrill.ROUNDS),
                     CorruptionDrill.of(CorruptionDrill.CASES),
@@ -72,9 +71,7 @@ public final class Drills {
                     "sessions",
                     "its sessions share a media driver",
                     "deaf-client",
-                    "its deaf client has a bare media driver",
-                    FleetDrill.NAME,
-                    "its workers share media drivers");
+                    "its deaf client has a bare media driver");
 
     private Drills() {}
 

@@ -1,12 +1,11 @@
 package io.berth.proof.drill;
 
 import io.berth.client.WorkerInfo;
-import io.berth.errors.Failure;
 import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.NodeView;
 import io.berth.ops.local.Signal;
-import io.berth.proof.front.HttpCaller;
 import io.berth.proof.harness.Drill;
 import io.berth.proof.harness.DrillContext;
 import io.berth.proof.harness.DrillLoad;
@@ -16,35 +15,65 @@ import io.berth.schemas.protocol.WorkerState;
 import io.berth.transport.DriverDirectory;
 import java.time.Duration;
 import java.util.List;
-import java.util.Queue;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
- * Takes the leader, the quorum and then all nodes from a cluster whose sessions are nearly all
- * taken by workers.
+ * Compares the cost of calls in a large fleet with that in a small one. It then takes the leader,
+ * the quorum and all nodes from the large one.
  */
 public final class FleetDrill {
     public static final String NAME = "fleet";
 
+    /** The default size, which a laptop can host with the default lease. */
+    public static final int WORKERS = 240;
+
     /** The default times without a quorum, in seconds. */
     public static final List<Integer> GAPS = List.of(4, 15, 60);
 
-    private static final long SILENCE_MS = 2_600;
+    private static final long LEASE_MARGIN_MS = 100;
     private static final long BACK_MS = 5_000;
     private static final long BACK_WITHOUT_SESSIONS_MS = 15_000;
     private static final long OPERATOR_MS = 3_000;
     private static final int MAX_LOGINS = 2;
 
+    /** The time added to these limits for each worker, which needs new links to restarted nodes. */
+    private static final long HANDSHAKE_MS = 50;
+
     private static final String FUNCTION = "web";
     private static final int FRONT_ENDS = 2;
+    private static final int TENANT_CONCURRENCY = 10_000;
+
+    /** The size of the fleet with which the whole is compared. */
+    private static final int FEW_WORKERS = 3;
+
+    /**
+     * Calls of each function that let the front end's compilers settle, at the drill's full size.
+     */
+    private static final int FIRST_WARM_UP_ROUNDS = 30;
+
+    /** Calls of each function that open the link to its worker and book its sandbox. */
+    private static final int LINK_ROUNDS = 3;
+
+    private static final double MAX_RATIO = 1.5;
+    private static final long MAX_REST_PERMILLE = 10;
+    private static final int MAX_WORKERS_PER_CORE = 250;
+    private static final int LONG_LEASE_S = 6;
+
+    /** A start takes four handshakes, of which a small machine must compute both sides. */
+    private static final Duration START_OF_A_WORKER = Duration.ofMillis(500);
+
+    /** The warm calls reach each worker about once in a measurement. */
+    private static final Duration WINDOW_PER_WORKER = Duration.ofMillis(10);
+
+    /** An installed node has both compilers, and only the second one is fast at cryptography. */
+    private static final String BOTH_COMPILERS = "-XX:TieredStopAtLevel=4";
+
     private static final int HTTP_CALLS = 50;
 
     private static final long GAP_WINDOW_NS = TimeUnit.SECONDS.toNanos(30);
@@ -64,60 +93,131 @@ public final class FleetDrill {
 
     private static void run(final DrillContext ctx, final int workers, final List<Integer> gaps) {
         ctx.own((AutoCloseable) DriverDirectory::clearAbandoned);
-        final LocalCluster cluster =
-                ctx.start(ctx.newCluster().workers(0).frontEnds(FRONT_ENDS).records(false));
-        final LocalProcess fleet = SyntheticFleet.start(cluster, workers);
-        final Set<Long> before = awaitActive(ctx, fleet, workers);
-        ctx.step("%d workers are registered", workers);
-        ctx.createFunction(Harness.provisioned("default", FUNCTION, workers));
-        ctx.await(
-                "a sandbox for each worker",
-                () -> ctx.operator().status().sandboxesIdle() >= workers);
-        final List<HttpLoad> callers =
-                IntStream.range(0, FRONT_ENDS)
-                        .mapToObj(i -> ctx.own(new HttpLoad(cluster.frontEnds().url(i))))
-                        .toList();
-        final int rate = ctx.settings().ratePerSecond();
-        final DrillLoad load = ctx.loggedLoad(ctx.shape().withRate(rate));
-        load.awaitMoreEnds(3 * rate);
+        ctx.links(true);
+        final LocalCluster cluster = ctx.start(clusterFor(ctx, workers));
+        ctx.setTenant("default", TENANT_CONCURRENCY);
+        final SyntheticFleet fleet = new SyntheticFleet(cluster);
+        final Duration window = WINDOW_PER_WORKER.multipliedBy(workers).plusSeconds(2);
+
+        fleet.growTo(Math.min(FEW_WORKERS, workers));
+        awaitActive(ctx, fleet);
+        final FleetLoad ofFew = new FleetLoad(ctx, fleet, workers, FIRST_WARM_UP_ROUNDS);
+        ctx.step("measuring with %d workers", fleet.size());
+        final FleetLoad.Figures few = ofFew.measure(window);
+        ofFew.stop();
+
+        final long startNs = System.nanoTime();
+        fleet.growTo(workers);
+        final Set<Long> before = awaitActive(ctx, fleet);
+        ctx.step("%d workers have registered in %d ms", workers, Harness.msSince(startNs));
+        final FleetLoad load = new FleetLoad(ctx, fleet, workers, LINK_ROUNDS);
+        ctx.step("measuring with %d workers", workers);
+        compare(ctx, load.measure(window), few);
+
+        ctx.createFunction(Harness.provisioned("default", FUNCTION, 1));
+        final List<WarmCalls> callers =
+                List.of(
+                        load.warm(),
+                        ctx.own(new WarmCalls(cluster.frontEnds().url(1), List.of(FUNCTION), 0)));
+        final int killed = killLeader(ctx, fleet, load.logged(), callers);
+        checkNothingLost(ctx, fleet, before, callers);
+        ctx.step("the fleet has lost nothing");
+        ctx.startAgain(killed);
+        ctx.checkAllRan(load.logged());
+
+        // Calls that need a leader fail in a long gap, but they keep the pressure on its successor.
+        final DrillLoad pressure = ctx.loggedLoad(ctx.shape());
+        gaps.forEach(seconds -> loseQuorum(ctx, fleet, seconds));
+        restartAll(ctx, fleet);
+        pressure.stop();
+        callers.forEach(WarmCalls::close);
+        checkNothingLost(ctx, fleet, before, callers);
+    }
+
+    /** Workers that wait for a shared CPU would miss the default lease, and all log in again. */
+    private static LocalClusterContext clusterFor(final DrillContext ctx, final int workers) {
+        final LocalClusterContext cluster =
+                ctx.newCluster()
+                        .workers(0)
+                        .frontEnds(FRONT_ENDS)
+                        .records(false)
+                        .nodeJvmOption(BOTH_COMPILERS);
+        if (workers > MAX_WORKERS_PER_CORE * Runtime.getRuntime().availableProcessors()) {
+            ctx.measured("leaseSeconds", LONG_LEASE_S);
+            cluster.nodeProperty("berth.cell.lease", LONG_LEASE_S + "s")
+                    .nodeProperty("berth.cell.worker.silence", LONG_LEASE_S + "s")
+                    .nodeProperty("berth.cell.worker.short.grace", LONG_LEASE_S + 1 + "s");
+        }
+        return cluster;
+    }
+
+    /** Reports the figures of the whole fleet, each followed by that of its first workers. */
+    private static void compare(
+            final DrillContext ctx, final FleetLoad.Figures all, final FleetLoad.Figures few) {
+        final BiConsumer<String, ToLongFunction<FleetLoad.Figures>> report =
+                (name, figure) -> {
+                    ctx.measured(name, figure.applyAsLong(all));
+                    ctx.measured(name + "With" + FEW_WORKERS, figure.applyAsLong(few));
+                };
+        report.accept("decisionP50Us", FleetLoad.Figures::decisionP50Us);
+        report.accept("decisionP99Us", FleetLoad.Figures::decisionP99Us);
+        report.accept("frontEndCpuUsPerCall", FleetLoad.Figures::frontEndCpuUsPerCall);
+        report.accept("frontEndAtRestCpuPermille", FleetLoad.Figures::frontEndAtRestCpuPermille);
+        report.accept("leaderCpuPercent", FleetLoad.Figures::leaderCpuPercent);
+        report.accept("followersCpuPercent", FleetLoad.Figures::followersCpuPercent);
+        report.accept("workersCpuPercent", FleetLoad.Figures::workersCpuPercent);
+        ctx.checkTime(
+                all.frontEndAtRestCpuPermille() <= MAX_REST_PERMILLE,
+                "a front end at rest uses at most 1 % of a core",
+                all.frontEndAtRestCpuPermille() + " per mille");
+        checkRatio(ctx, "a decision's median", all.decisionP50Us(), few.decisionP50Us());
+        checkRatio(
+                ctx,
+                "a front end's CPU time for a call",
+                all.frontEndCpuUsPerCall(),
+                few.frontEndCpuUsPerCall());
+    }
+
+    private static void checkRatio(
+            final DrillContext ctx, final String what, final long allUs, final long fewUs) {
+        ctx.checkTime(
+                allUs <= MAX_RATIO * fewUs,
+                "%s is at most %s times that with %d workers"
+                        .formatted(what, MAX_RATIO, FEW_WORKERS),
+                allUs + " and " + fewUs + " microseconds");
+    }
+
+    /** Returns the node that it has killed. */
+    private static int killLeader(
+            final DrillContext ctx,
+            final SyntheticFleet fleet,
+            final DrillLoad load,
+            final List<WarmCalls> callers) {
         awaitMoreCalls(ctx, callers);
         ctx.awaitHealthy();
-
         final NodeView leader = ctx.leader();
-        callers.forEach(caller -> caller.longestNs.set(0));
-        final long strikeNs = ctx.strike(Signal.KILL, cluster.node(leader.node()));
+        final Map<String, Long> logins = fleet.logins();
+        callers.forEach(WarmCalls::takeLongestMs);
+        final long strikeNs = ctx.strike(Signal.KILL, ctx.cluster().node(leader.node()));
         ctx.step("SIGKILL to node %d, the leader", leader.node());
         ctx.step("node %d is the leader", ctx.awaitLeaderAfter(leader.term()));
         ctx.measured("electionMs", Harness.msSince(strikeNs));
-        awaitActive(ctx, fleet, workers);
-        ctx.measured("workersBackMs", Harness.msSince(strikeNs));
-        load.awaitMoreEnds(2 * rate);
+        ctx.measured("workersBackMs", awaitBack(ctx, fleet, strikeNs));
+        load.awaitMoreEnds(2 * ctx.settings().ratePerSecond());
         awaitMoreCalls(ctx, callers);
         ctx.measured("gapMs", load.longestGapMs(strikeNs, strikeNs + GAP_WINDOW_NS));
         ctx.measured(
                 "longestHttpCallMs",
-                TimeUnit.NANOSECONDS.toMillis(
-                        callers.stream()
-                                .mapToLong(caller -> caller.longestNs.get())
-                                .max()
-                                .orElse(0)));
-        ctx.measured("elections", ctx.leader().term() - leader.term());
-
-        ctx.startAgain(leader.node());
-        ctx.checkAllRan(load);
-        // Calls that need a leader fail in a long gap, but they keep the pressure on its successor.
-        final DrillLoad pressure = ctx.loggedLoad(ctx.shape());
-        gaps.forEach(seconds -> loseQuorum(ctx, fleet, workers, seconds));
-        restartAll(ctx, fleet, workers);
-        pressure.stop();
-        checkNothingLost(ctx, callers, awaitActive(ctx, fleet, workers).equals(before));
+                callers.stream().mapToLong(WarmCalls::takeLongestMs).max().orElse(0));
+        ctx.measured("mostLogins", mostLoginsSince(fleet, logins));
+        final long elections = ctx.leader().term() - leader.term();
+        ctx.measured("elections", elections);
+        ctx.checkTime(elections == 1, "a killed leader causes one election", elections);
+        return leader.node();
     }
 
     private static void loseQuorum(
-            final DrillContext ctx,
-            final LocalProcess fleet,
-            final int workers,
-            final int seconds) {
+            final DrillContext ctx, final SyntheticFleet fleet, final int seconds) {
         ctx.awaitHealthy();
         final NodeView leader = ctx.leader();
         final LocalProcess follower =
@@ -127,12 +227,11 @@ public final class FleetDrill {
         ctx.pass(Duration.ofSeconds(seconds));
         ctx.cluster().start(follower);
         ctx.awaitLeaderAfter(leader.term());
-        recover(ctx, fleet, workers, "gap" + seconds, BACK_MS);
+        recover(ctx, fleet, "gap" + seconds, BACK_MS);
         ctx.startAgain(leader.node());
     }
 
-    private static void restartAll(
-            final DrillContext ctx, final LocalProcess fleet, final int workers) {
+    private static void restartAll(final DrillContext ctx, final SyntheticFleet fleet) {
         ctx.awaitHealthy();
         final long term = ctx.leader().term();
         ctx.step("SIGKILL to all nodes, whose restart closes every session");
@@ -141,45 +240,32 @@ public final class FleetDrill {
         ctx.supervise();
         ctx.cluster().nodes().forEach(ctx.cluster()::start);
         ctx.awaitLeaderAfter(term);
-        recover(ctx, fleet, workers, "restart", BACK_WITHOUT_SESSIONS_MS);
+        recover(ctx, fleet, "restart", BACK_WITHOUT_SESSIONS_MS);
     }
 
     /** Measures the recovery after an election that has just ended. */
     private static void recover(
             final DrillContext ctx,
-            final LocalProcess fleet,
-            final int workers,
+            final SyntheticFleet fleet,
             final String name,
-            final long limitMs) {
+            final long baseLimitMs) {
+        final long handshakesMs = HANDSHAKE_MS * fleet.size();
+        final long limitMs = baseLimitMs + handshakesMs;
         final long electedNs = System.nanoTime();
-        final int earlierLogins = SyntheticFleet.logins(fleet).size();
+        final Map<String, Long> earlierLogins = fleet.logins();
         ctx.newOperator().status();
         final long operatorMs = Harness.msSince(electedNs);
-        // A new leader shows workers as active until they have been silent for 2.5 s.
-        long backMs = operatorMs;
-        boolean isCertain = false;
-        while (!isCertain) {
-            isCertain = Harness.msSince(electedNs) > operatorMs + SILENCE_MS;
-            if (ctx.operator().status().workersActive() < workers) {
-                awaitActive(ctx, fleet, workers);
-                backMs = Harness.msSince(electedNs);
-            }
-            LockSupport.parkNanos(LOOK_AGAIN_NS);
-        }
-        final long logins =
-                SyntheticFleet.logins(fleet).stream()
-                        .skip(earlierLogins)
-                        .collect(Collectors.groupingBy(worker -> worker, Collectors.counting()))
-                        .values()
-                        .stream()
-                        .reduce(0L, Math::max);
+        final long backMs = awaitBack(ctx, fleet, electedNs);
+        final long logins = mostLoginsSince(fleet, earlierLogins);
         ctx.measured(name + "MostLogins", logins);
         ctx.checkTime(
                 logins <= MAX_LOGINS, "no worker needs more than two logins", logins + " logins");
         ctx.measured(name + "OperatorMs", operatorMs);
         ctx.measured(name + "WorkersBackMs", backMs);
         ctx.checkTime(
-                operatorMs <= OPERATOR_MS, "an operator connects within 3 s", operatorMs + " ms");
+                operatorMs <= OPERATOR_MS + handshakesMs,
+                "an operator connects within " + (OPERATOR_MS + handshakesMs) + " ms",
+                operatorMs + " ms");
         ctx.checkTime(
                 backMs <= limitMs,
                 "all workers are active within " + limitMs + " ms",
@@ -187,16 +273,13 @@ public final class FleetDrill {
     }
 
     private static void checkNothingLost(
-            final DrillContext ctx, final List<HttpLoad> callers, final boolean haveSameIds) {
-        for (final HttpLoad caller : callers) {
-            caller.close();
-            ctx.check(
-                    caller.failures.isEmpty(),
-                    "every call over HTTP succeeds",
-                    caller.failures.peek());
-        }
+            final DrillContext ctx,
+            final SyntheticFleet fleet,
+            final Set<Long> ids,
+            final List<WarmCalls> callers) {
+        callers.forEach(caller -> caller.check(ctx));
         ctx.check(
-                haveSameIds,
+                awaitActive(ctx, fleet).equals(ids),
                 "every worker keeps its ID",
                 "some workers registered again with a new ID");
         final long lost = ctx.operator().status().sandboxesLost();
@@ -204,13 +287,13 @@ public final class FleetDrill {
     }
 
     /** Waits until all workers are active, and returns their ids. */
-    private static Set<Long> awaitActive(
-            final DrillContext ctx, final LocalProcess fleet, final int workers) {
+    private static Set<Long> awaitActive(final DrillContext ctx, final SyntheticFleet fleet) {
         ctx.await(
-                workers + " workers to be active",
+                Harness.LIMIT.plus(START_OF_A_WORKER.multipliedBy(fleet.size())),
+                () -> fleet.size() + " workers to be active",
                 () -> {
-                    ctx.cluster().failIfEnded(List.of(fleet));
-                    if (active(ctx).size() == workers) {
+                    ctx.cluster().failIfEnded(fleet.processes());
+                    if (ctx.operator().status().workersActive() == fleet.size()) {
                         return true;
                     }
                     // Poll slowly, because each query goes through the log that the drill measures.
@@ -227,49 +310,41 @@ public final class FleetDrill {
                 .collect(Collectors.toSet());
     }
 
-    private static void awaitMoreCalls(final DrillContext ctx, final List<HttpLoad> callers) {
-        for (final HttpLoad caller : callers) {
-            final long wanted = caller.ended.get() + HTTP_CALLS;
-            ctx.await("calls over HTTP to finish", () -> caller.ended.get() >= wanted);
+    private static void awaitMoreCalls(final DrillContext ctx, final List<WarmCalls> callers) {
+        for (final WarmCalls caller : callers) {
+            final long wanted = caller.ended() + HTTP_CALLS;
+            ctx.await("calls over HTTP to finish", () -> caller.ended() >= wanted);
         }
     }
 
-    /** Calls one front end, one call after the other. */
-    private static final class HttpLoad implements AutoCloseable {
-        private static final long PAUSE_MS = 20;
-
-        private final ScheduledExecutorService thread =
-                Executors.newSingleThreadScheduledExecutor();
-        private final AtomicLong ended = new AtomicLong();
-        private final AtomicLong longestNs = new AtomicLong();
-        private final Queue<String> failures = new ConcurrentLinkedQueue<>();
-        private final HttpCaller caller;
-
-        HttpLoad(final String url) {
-            caller = new HttpCaller(HttpCaller.invocations(url, FUNCTION));
-            thread.scheduleWithFixedDelay(this::call, 0, PAUSE_MS, TimeUnit.MILLISECONDS);
-        }
-
-        private void call() {
-            final long startNs = System.nanoTime();
-            try {
-                caller.call();
-            } catch (final Failure failure) {
-                failures.add(failure.getMessage());
+    /**
+     * Waits until all workers have reached a new leader, and returns the milliseconds from then.
+     */
+    private static long awaitBack(
+            final DrillContext ctx, final SyntheticFleet fleet, final long fromNs) {
+        ctx.operator().status();
+        // A new leader shows workers as active until they have been silent for a lease.
+        final long respondedMs = Harness.msSince(fromNs);
+        long backMs = respondedMs;
+        final long leaseMs =
+                TimeUnit.NANOSECONDS.toMillis(ctx.operator().policy().lease().shortestNs());
+        boolean isCertain = false;
+        while (!isCertain) {
+            isCertain = Harness.msSince(fromNs) > respondedMs + leaseMs + LEASE_MARGIN_MS;
+            if (ctx.operator().status().workersActive() < fleet.size()) {
+                awaitActive(ctx, fleet);
+                backMs = Harness.msSince(fromNs);
             }
-            longestNs.accumulateAndGet(System.nanoTime() - startNs, Math::max);
-            ended.incrementAndGet();
+            LockSupport.parkNanos(LOOK_AGAIN_NS);
         }
+        return backMs;
+    }
 
-        @Override
-        public void close() {
-            thread.shutdown();
-            try {
-                thread.awaitTermination(1, TimeUnit.MINUTES);
-            } catch (final InterruptedException ex) {
-                Thread.currentThread().interrupt();
-            }
-            caller.close();
-        }
+    private static long mostLoginsSince(
+            final SyntheticFleet fleet, final Map<String, Long> before) {
+        return fleet.logins().entrySet().stream()
+                .mapToLong(worker -> worker.getValue() - before.getOrDefault(worker.getKey(), 0L))
+                .max()
+                .orElse(0);
     }
 }

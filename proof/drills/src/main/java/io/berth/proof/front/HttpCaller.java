@@ -34,17 +34,29 @@ public final class HttpCaller implements AutoCloseable {
 
     /** Makes one call with an SDK-style invocation ID. Throws unless the function succeeds. */
     public void call() {
-        send("", Invocation.newId(), 1, PAYLOAD, "http/1.1 200");
+        call(url);
+    }
+
+    /** Like {@link #call()}, for another function of the same front end. */
+    public void call(final URI function) {
+        send(function, "", Invocation.newId(), 1, PAYLOAD, "http/1.1 200");
     }
 
     /** Makes one attempt to send an event, and returns its ID. Throws unless it is accepted. */
     public UUID sendEvent(final UUID request, final int attempt, final String payload) {
         final String answer =
-                send("X-Amz-Invocation-Type: Event\r\n", request, attempt, payload, "http/1.1 202");
+                send(
+                        url,
+                        "X-Amz-Invocation-Type: Event\r\n",
+                        request,
+                        attempt,
+                        payload,
+                        "http/1.1 202");
         return UUID.fromString(BlockingHttp.valueAfter(answer, REQUEST_ID));
     }
 
     private String send(
+            final URI target,
             final String header,
             final UUID id,
             final int attempt,
@@ -52,7 +64,7 @@ public final class HttpCaller implements AutoCloseable {
             final String expected) {
         final String request =
                 "POST "
-                        + url.getPath()
+                        + target.getPath()
                         + " HTTP/1.1\r\nHost: localhost\r\n"
                         + header
                         + "amz-sdk-invocation-id: "
@@ -76,7 +88,7 @@ public final class HttpCaller implements AutoCloseable {
             }
             return answer;
         } catch (final IOException ex) {
-            throw new Failure(url + ": " + ex.getMessage(), ex);
+            throw new Failure(target + ": " + ex.getMessage(), ex);
         }
     }
 
