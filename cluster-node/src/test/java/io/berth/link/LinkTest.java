@@ -79,6 +79,9 @@ class LinkTest {
         final int before = accepted.size();
         final End client = rig.dial(port, tls);
         rig.await("the link", () -> client.link != null && accepted.size() > before);
+        // The last bytes of the handshake must not arrive later, and pass for a response.
+        assertCarries(accepted.get(before), client);
+        client.frames.clear();
         return client;
     }
 
@@ -281,8 +284,6 @@ class LinkTest {
     void shouldGiveUpALinkWhosePeerHasVanished() throws IOException {
         final TcpRelay relay = rig.own(new TcpRelay(listener.port()));
         final End client = connect(relay.port());
-        // The last bytes of the handshake must not arrive later, and pass for a response.
-        assertCarries(accepted.get(0), client);
         rig.loops.get(1).onTick(() -> client.dialer.tick(Long.MAX_VALUE, LIMIT_NS));
         relay.silence();
         listener.close();
