@@ -8,6 +8,7 @@ import io.berth.tls.TlsSettings.Mode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +31,10 @@ public record LinkSettings(Mode mode, AddressList except) {
     public static final LinkSettings REQUIRED = new LinkSettings(Mode.REQUIRED, AddressList.EMPTY);
 
     private static final String VARIABLE = "BERTH_LINKS";
+
+    /** A spelling that is not recognised would silently allow UDP. */
+    private static final Pattern ANY_REQUIRED_LINE =
+            Pattern.compile("(?i)\\h*berth\\.links[\\h=:]+[\"']?required\\b.*");
 
     static LinkSettings read(final ProcessProperties properties, final Mode tls) {
         final Mode mode = properties.choice(KEY, Mode.class, Mode.OFF);
@@ -65,7 +70,7 @@ public record LinkSettings(Mode mode, AddressList except) {
         try {
             return file != null
                             && TextFile.lines(file, 1 << 20).stream()
-                                    .anyMatch(line -> line.strip().equals(REQUIRED_LINE))
+                                    .anyMatch(ANY_REQUIRED_LINE.asMatchPredicate())
                     ? REQUIRED
                     : OPTIONAL;
         } catch (final IOException unreadable) {

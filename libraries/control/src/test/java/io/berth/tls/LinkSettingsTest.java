@@ -109,6 +109,18 @@ class LinkSettingsTest {
                 "a local cluster may be another one");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "berth.links = required",
+                "Berth.Links: Required",
+                "berth.links=\"required\" # since May"
+            })
+    void shouldRequireLinksHoweverTheLineIsTyped(final String line) throws IOException {
+        assertEquals(LinkSettings.REQUIRED, ofProgram("pem\n" + line, REMOTE));
+        assertEquals(LinkSettings.OPTIONAL, ofProgram("pem\n#" + line, REMOTE));
+    }
+
     @Test
     void shouldLetTheEnvironmentOverrideThatFile() throws IOException {
         System.setProperty(LinkSettings.KEY, " Off");
