@@ -6,15 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.MediaDriver;
+import io.berth.proof.harness.LocalLinks;
 import io.berth.testing.Output;
 import io.berth.testing.Program;
+import io.berth.tls.LinkSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
 @Tag("release")
@@ -24,8 +27,9 @@ class ClientInCTest {
 
     @TempDir private Path directory;
 
-    @Test
-    void shouldCallAFunctionThroughAFollowerOrSayWhyNot() throws Exception {
+    @ParameterizedTest(name = "as an exception to required links: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldCallAFunctionThroughAFollowerOrSayWhyNot(final boolean isExcepted) throws Exception {
         if (!Files.exists(AERON.resolve("lib/libaeron.so"))) {
             System.out.println(
                     "NOT COMPARED: Aeron's C library is not in " + AERON + "; set AERON");
@@ -50,7 +54,12 @@ class ClientInCTest {
                         .run();
         assertEquals("", build.exits(0).text());
 
-        try (TestCluster cluster = TestCluster.of(threeNodes());
+        try (TestCluster cluster =
+                        isExcepted
+                                ? TestCluster.of(
+                                        threeNodes().nodeProperty(LinkSettings.EXCEPT, "127.0.0.1"),
+                                        LocalLinks::require)
+                                : TestCluster.of(threeNodes());
                 MediaDriver driver = RawSession.launchDriver()) {
             cluster.createFunction("f", Duration.ofSeconds(5));
             final String follower =
