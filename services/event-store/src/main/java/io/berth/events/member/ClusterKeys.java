@@ -5,6 +5,7 @@ import io.berth.concurrent.BackgroundThread;
 import io.berth.control.AnyNode;
 import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeConfiguration;
+import io.berth.wire.AccessList;
 import io.berth.wire.KeyPages;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -32,9 +33,7 @@ final class ClusterKeys {
     private long startedNs = System.nanoTime() - 2 * FRESH_NS;
     private long updatedNs = startedNs;
 
-    /**
-     * When the list that is in use was read, in milliseconds since 1970. Owned by {@link #thread}.
-     */
+    /** When the list that is in use was read, in milliseconds since 1970. */
     private long readAtMs;
 
     ClusterKeys(final NodeConfiguration node, final Consumer<String> log) {
@@ -68,6 +67,11 @@ final class ClusterKeys {
         synchronized (this) {
             final long nowNs = System.nanoTime();
             if (update.isDone() && nowNs - updatedNs >= FRESH_NS / 2) {
+                // A follower may not have asked for days, and is needed just when a node no longer
+                // responds.
+                if (nowNs - updatedNs >= FRESH_NS) {
+                    adoptSaved();
+                }
                 startedNs = nowNs;
                 update = CompletableFuture.runAsync(this::update, thread);
             }
@@ -82,19 +86,29 @@ final class ClusterKeys {
 
     private void update() {
         try {
-            access.adopt(KeyPages.parse(nodes.ask(NodeAccess.LIST_PATH, null, RESPONSE_MS)));
-            readAtMs = System.currentTimeMillis();
+            adopt(
+                    KeyPages.parse(nodes.ask(NodeAccess.LIST_PATH, null, RESPONSE_MS)),
+                    System.currentTimeMillis());
         } catch (final IOException | RuntimeException unreachable) {
             // The nodes are down, or have just begun to require a key that is not enrolled yet.
-            final long savedAtMs =
-                    node.nodeDir().resolve(NodeAccess.KNOWN_FILE).toFile().lastModified();
-            if (savedAtMs > readAtMs) {
-                access.adopt(new NodeAccess(node, log).known());
-                readAtMs = savedAtMs;
-            }
+            adoptSaved();
         }
         synchronized (this) {
             updatedNs = System.nanoTime();
         }
+    }
+
+    /** Takes the keys that this host's node has saved, if they are newer than those in use. */
+    private synchronized void adoptSaved() {
+        final long savedAtMs =
+                node.nodeDir().resolve(NodeAccess.KNOWN_FILE).toFile().lastModified();
+        if (savedAtMs > readAtMs) {
+            adopt(new NodeAccess(node, log).known(), savedAtMs);
+        }
+    }
+
+    private synchronized void adopt(final AccessList list, final long atMs) {
+        access.adopt(list);
+        readAtMs = atMs;
     }
 }
