@@ -18,6 +18,7 @@ import io.berth.node.repair.MajoritySync;
 import io.berth.node.storage.CodeKeeper;
 import io.berth.tls.CertificateKeeper;
 import io.berth.tls.TlsServer;
+import io.berth.wire.AccessList;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.FileSystemException;
@@ -70,7 +71,7 @@ public final class ControlServer implements AutoCloseable {
             final Restarts restarts) {
         this.configuration = configuration;
         access = keys;
-        routes = new RouteTable(() -> access.known(), this::hasCurrentKeys, ControlServer::reason);
+        routes = new RouteTable(this::keys, this::hasCurrentKeys, ControlServer::reason);
         operator = new OperatorRoutes(configuration, log, restarts);
         operator.addTo(routes);
         if (configuration.memberList().node().isPresent()) {
@@ -155,6 +156,11 @@ public final class ControlServer implements AutoCloseable {
         return failure instanceof FileSystemException file
                 ? file.getFile() + ": " + FileTrees.reason(file)
                 : String.valueOf(failure.getMessage());
+    }
+
+    private AccessList keys() {
+        beforeLogin.run();
+        return access.known();
     }
 
     /** Waits briefly if the node has joined the cluster but not caught up with the keys yet. */
