@@ -1,6 +1,7 @@
 package io.berth.client.transport;
 
 import io.aeron.Aeron;
+import io.aeron.exceptions.AeronEvent;
 import io.berth.client.protocol.Placement;
 import io.berth.client.protocol.TransferOutput;
 import java.io.IOException;
@@ -64,7 +65,8 @@ public final class PayloadConnections implements AutoCloseable {
      * Creates an empty pool.
      *
      * @param links null if the client has none. Its owner polls and flushes their loop.
-     * @param errorHandler learns when the media driver refuses a connection's streams.
+     * @param errorHandler learns when the media driver refuses a connection's streams, or a worker
+     *     accepts no link.
      * @param most the maximum number of connections over Aeron.
      * @param idleCloseNs a connection is closed after this long without a message either way.
      */
@@ -239,8 +241,11 @@ public final class PayloadConnections implements AutoCloseable {
             final Worker worker = withLinks.get(i);
             if (polledNs - worker.lastUsedNs > idleCloseNs) {
                 remove(worker);
-            } else {
-                worker.link.tick();
+            } else if (worker.link.tick()) {
+                errorHandler.onError(
+                        new AeronEvent(
+                                worker.link.problem()
+                                        + "; 'berth cluster check-network' tests the paths"));
             }
         }
     }

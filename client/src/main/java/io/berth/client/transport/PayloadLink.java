@@ -24,6 +24,9 @@ final class PayloadLink implements Dialer.Owner {
     /** Like Aeron's streams, a link outlasts a stall of a worker that keeps its lease. */
     private static final long SILENCE_LIMIT_NS = TimeUnit.SECONDS.toNanos(6);
 
+    /** The restart of a worker causes fewer failed attempts before its placements end. */
+    private static final int REPORTED_FAILURES = 5;
+
     private final StreamPair kind;
     private final InetSocketAddress address;
     private final Dialer dialer;
@@ -32,6 +35,8 @@ final class PayloadLink implements Dialer.Owner {
     private int version = TransferOutput.NOT_CONNECTED;
     private String failure = "";
     private boolean isAbsent;
+    private int failures;
+    private boolean isReported;
 
     PayloadLink(
             final PeerLinks links,
@@ -96,14 +101,23 @@ final class PayloadLink implements Dialer.Owner {
                                 failure.isEmpty() ? "" : ": " + failure);
     }
 
-    void tick() {
+    /**
+     * Returns whether the worker has just turned out to be unreachable. That happens once until a
+     * link opens.
+     */
+    boolean tick() {
         dialer.tick(Long.MAX_VALUE, SILENCE_LIMIT_NS);
+        final boolean isNews = failures >= REPORTED_FAILURES && !isReported;
+        isReported |= isNews;
+        return isNews;
     }
 
     @Override
     public void onOpened(final Link link) {
         version = TransferOutput.NOT_CONNECTED;
         isAbsent = false;
+        failures = 0;
+        isReported = false;
         sendHello(link, kind.ordinal());
     }
 
@@ -120,6 +134,7 @@ final class PayloadLink implements Dialer.Owner {
     @Override
     public void onFailed(final String reason, final boolean isPortAbsent) {
         failure = reason;
+        failures++;
         isAbsent = isPortAbsent;
     }
 

@@ -22,6 +22,7 @@ import io.berth.proof.harness.Harness;
 import io.berth.proof.harness.LocalLinks;
 import io.berth.proof.harness.Soundness;
 import io.berth.proof.load.BackgroundLoad;
+import io.berth.proof.load.CallRecorder;
 import io.berth.proof.load.ClientLoadTarget;
 import io.berth.proof.load.LoadCall;
 import io.berth.proof.load.LoadTally;
@@ -33,6 +34,7 @@ import io.berth.testing.TcpRelay;
 import io.berth.tls.ClusterTls;
 import io.berth.tls.LinkSettings;
 import io.berth.tls.TlsSettings;
+import io.berth.worker.history.History;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -41,6 +43,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -143,6 +146,35 @@ class LinkedClusterTest {
                             !ended.isEmpty()
                                     && worker.counter("berth-worker-completed") == 1
                                     && worker.counter("berth-worker-results-kept") == 0);
+        }
+    }
+
+    @Test
+    void shouldNameAWorkerThatAcceptsNoLink() {
+        try (TestCluster started = TestCluster.of(oneNode(), LinkedClusterTest::hideBehindRelay)) {
+            started.createFunction("short", DEADLINE);
+            final List<Throwable> errors = new CopyOnWriteArrayList<>();
+            final ClientLoadTarget target =
+                    started.own(
+                            new ClientLoadTarget(
+                                    started.local()
+                                            .handle()
+                                            .invokeContext()
+                                            .errorHandler(errors::add),
+                                    DEADLINE,
+                                    new CallRecorder(History.NONE)));
+            target.function(TENANT, "short");
+            target.listener(call -> {});
+            target.invoke(0, 0, 0, System.nanoTime());
+
+            Eventually.await(
+                    DEADLINE,
+                    errors::toString,
+                    () -> target.idle(target.poll(), SHORT.toNanos()),
+                    () ->
+                            errors.toString()
+                                    .matches(
+                                            "(?s).*no link to the worker on TCP port \\d+ of 127.0.0.2.*check-network.*"));
         }
     }
 
