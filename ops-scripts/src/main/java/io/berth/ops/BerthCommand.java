@@ -201,7 +201,9 @@ public final class BerthCommand {
             err.println("berth: " + Errors.reason(failure));
             return WRONG_USE;
         }
-        if (failure instanceof Failure || failure instanceof DriverStartException) {
+        if (failure instanceof Failure
+                || failure instanceof DriverStartException
+                || failure instanceof ConfigurationException) {
             err.println("berth: " + Errors.reason(failure));
             return FAILED;
         }

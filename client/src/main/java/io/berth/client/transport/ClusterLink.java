@@ -238,12 +238,14 @@ public final class ClusterLink implements BalancerSession {
     /** Returns the error of the last failed connection attempt, or an empty string. */
     @Override
     public String lastFailure() {
-        // A node that is down is no news while another one responds.
-        final String problem =
-                ctx.links() == null || cluster != null || isRequestSent
-                        ? ""
-                        : ctx.links().problem();
-        return problem.isEmpty() ? lastFailure : problem;
+        final String problem = ctx.links() == null || cluster != null ? "" : ctx.links().problem();
+        if (problem.isEmpty() || !isRequestSent) {
+            return problem.isEmpty() ? lastFailure : problem;
+        }
+        // A follower may have redirected to a leader that this peer cannot reach.
+        return lastFailure.isEmpty()
+                ? problem
+                : lastFailure.lines().findFirst().orElseThrow() + ", and " + problem;
     }
 
     /** Whether the last connection attempt failed because the cluster is at its session limit. */

@@ -40,7 +40,7 @@ final class UdpRefusals {
         if (firstNs != null && firstNs != REPORTED && nowNs - firstNs >= PATIENCE_NS) {
             sinceNs.put(source, REPORTED);
             log.accept(
-                    ("refusing UDP from %s, because links are required: give that peer release 0.5 and the cluster's CA,"
+                    ("refusing UDP from %s, because links are required: give that peer release 0.5, the cluster's CA and berth.links=required,"
                                     + " or add its address to %s on the nodes")
                             .formatted(source.getHostAddress(), LinkSettings.EXCEPT));
         }

@@ -86,6 +86,8 @@ class JoinedClusterTest {
         hosts.get(1).await("cat /var/log/berth-front-end.log", IN_RELAY);
         hosts.get(2).run(1, "grep -r berth.relay.socket /etc/berth");
         assertFinds(operator.run(find(printed.replace(join, ""), "berth join " + TOKEN)), RAN);
+        // An idle member must learn the new key too.
+        operator.await("berth cluster status; true", "event store members: (?!.*down)");
 
         assertFinds(
                 operator.run(step("berth deploy") + PATIENTLY),
@@ -105,6 +107,12 @@ class JoinedClusterTest {
         assertNowhere(SECRET, find(accessKey, "(?<=SECRET_ACCESS_KEY=)\\S+"));
         restoreOnAllNodes();
         hosts.subList(1, hosts.size()).forEach(JoinedClusterTest::assertNoUdp);
+        // This comes last, because a command without the CA tries UDP.
+        assertFinds(
+                operator.run(
+                        1,
+                        "XDG_CONFIG_HOME=/nowhere HOME=/nowhere berth invoke f {} --connect-timeout 1s --ingress 10.0.0.1:20110"),
+                "if the cluster requires links");
     }
 
     private static void dropUdp(final TestHost host) {
@@ -128,6 +136,15 @@ class JoinedClusterTest {
         assertFinds(
                 hosts.get(1).run("berth doctor --config /etc/berth/worker.properties"),
                 "ok +links.*required, on TCP port 20215");
+        assertFinds(
+                hosts.get(1)
+                        .run(
+                                "cd /etc/berth; sed s/^berth.links=.*/berth.links=off/ worker.properties >off.properties; berth doctor --config off.properties; rm off.properties"),
+                "warn\\w* +links .*off",
+                "berth.links=required, unless");
+        assertEquals(
+                "berth: BERTH_LINKS=on is not allowed: expected off, optional or required\n",
+                operator.run(1, "BERTH_LINKS=on berth functions list"));
         hosts.get(2)
                 .run(
                         "nft insert rule ip t in tcp dport '{ 20115, 20155, 20215 }' ct state new drop");

@@ -10,8 +10,10 @@ import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.ClientSettings;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.InvokeRequest;
+import io.berth.config.IngressEndpoints;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
+import io.berth.tls.ClusterTls;
 import io.berth.wire.CallAttributes;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -184,7 +186,13 @@ public final class InvokeTool {
                         + ingress
                         + " answered within "
                         + connectTimeout.toMillis()
-                        + " ms";
+                        + " ms"
+                        + client.lastFailure()
+                                .lines()
+                                .findFirst()
+                                .map(cause -> " (" + cause.replace("ERROR - ", "") + ")")
+                                .orElse("")
+                        + ClusterTls.adviceOnSilence(IngressEndpoints.addresses(ingress));
     }
 
     private static Answer answerOf(

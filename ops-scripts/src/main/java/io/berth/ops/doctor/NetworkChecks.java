@@ -2,6 +2,8 @@ package io.berth.ops.doctor;
 
 import io.berth.node.network.LinkPort;
 import io.berth.tls.LinkSettings;
+import io.berth.tls.TlsSettings;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -41,10 +43,24 @@ final class NetworkChecks {
                         links.modeName(),
                         "off, because the profile low-latency needs UDP",
                         "berth.links=off in the whole cluster, on a private network")
-                : links(links, LinkPort.of(wanted.needs().configuration().self().ingress()));
+                : links(
+                        wanted.needs().configuration().access().tls(),
+                        LinkPort.of(wanted.needs().configuration().self().ingress()));
     }
 
-    static Finding links(final LinkSettings links, final LinkPort port) {
+    static Finding links(final TlsSettings tls, final LinkPort port) {
+        final LinkSettings links = tls.links();
+        if (!links.isOn()
+                && tls.authority() != null
+                && Files.exists(tls.authority())
+                && LinkSettings.ofAuthority(tls.authority()).isRequired()) {
+            return Finding.warning(
+                    "off",
+                    "required, as " + tls.authority() + " says of this cluster",
+                    LinkSettings.REQUIRED_LINE
+                            + ", unless the nodes list this host in "
+                            + LinkSettings.EXCEPT);
+        }
         if (!links.isOn()) {
             return Finding.ok("off: its traffic uses UDP, without encryption");
         }

@@ -79,7 +79,7 @@ public final class WorkerChecks {
                         worker.settings().name(),
                         ClusterTls.pinned(ClusterTls.fingerprint(worker.tls().readAuthority())));
             }
-            return NetworkChecks.links(links, port);
+            return NetworkChecks.links(worker.tls(), port);
         } catch (final IOException | ConfigurationException other) {
             return Finding.fail(
                     problem.orElseThrow()
