@@ -126,7 +126,7 @@ final class ClientTransport implements ClientOutput, AutoCloseable {
     void flushLinks() {
         if (links != null) {
             links.payloads().flush();
-            // A caller that spins never idles, which is where held frames are otherwise sent.
+            // Held frames are otherwise sent on idling, which a spinning caller never does.
             links.payloads().flushHeld(0);
         }
     }

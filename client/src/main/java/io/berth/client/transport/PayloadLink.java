@@ -24,7 +24,7 @@ final class PayloadLink implements Dialer.Owner {
     /** Like Aeron's streams, a link outlasts a stall of a worker that keeps its lease. */
     private static final long SILENCE_LIMIT_NS = TimeUnit.SECONDS.toNanos(6);
 
-    /** The restart of a worker causes fewer failed attempts before its placements end. */
+    /** A worker counts as unreachable after this many failed attempts in a row. */
     private static final int REPORTED_FAILURES = 5;
 
     private final StreamPair kind;
@@ -101,10 +101,7 @@ final class PayloadLink implements Dialer.Owner {
                                 failure.isEmpty() ? "" : ": " + failure);
     }
 
-    /**
-     * Returns whether the worker has just turned out to be unreachable. That happens once until a
-     * link opens.
-     */
+    /** Tests the link. Returns true once for each period in which the worker is unreachable. */
     boolean tick() {
         dialer.tick(Long.MAX_VALUE, SILENCE_LIMIT_NS);
         final boolean isNews = failures >= REPORTED_FAILURES && !isReported;

@@ -4,9 +4,9 @@ import io.aeron.Aeron;
 import org.agrona.concurrent.AgentInvoker;
 
 /**
- * Keeps an Aeron client up with its driver. Every client gets the events of all streams, but
- * Aeron's components read only one per cycle. With many sessions, their own responses would wait
- * for seconds.
+ * Reads an Aeron client's backlog of events from its driver. Every client gets the events of all
+ * streams, but Aeron's components read only one per cycle. With many sessions, their own responses
+ * would wait for seconds.
  */
 public final class DriverEvents {
     private static final int MAX_EVENTS = 256;

@@ -35,7 +35,8 @@ final class StartChecks {
 
     /**
      * Returns the session limit. Unless it is set, it grows with the free shared memory, of which
-     * it leaves half to other processes. With spinning threads, every session slows every cycle.
+     * it leaves half to other processes. It does not grow in the profile low-latency, where every
+     * session slows every cycle.
      */
     static int sessionLimit(final NodeConfiguration configuration) {
         return sessionLimit(

@@ -218,7 +218,7 @@ public final class DriverSetup {
 
     /**
      * Like {@link #readOnlyReadableSockets}, for a driver that may have a socket for each of many
-     * sessions. It then selects instead.
+     * sessions. With more than a few sockets, Aeron selects as usual.
      */
     public static void readOnlyReadableSocketsIfFew() {
         System.getProperties()

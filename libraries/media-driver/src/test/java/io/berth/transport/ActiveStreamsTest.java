@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One driver has both ends of each stream. Its clock stands still, so no sweep hides a fault. */
+/** One driver has both ends of each stream. Its clock is paused, so no sweep hides a fault. */
 class ActiveStreamsTest {
     private static final int INGRESS = 101;
     private static final int RESPONSES = 1_000;
