@@ -71,10 +71,14 @@ public final class BookedCaller {
     private final KeyFile.Entry key;
     private final PayloadConnections connections;
     private final RunPublisher runs;
+    private final Runnable wake;
     private volatile Slice slice = new Slice(0, CompletableFuture.completedFuture(0));
     private long token;
     private int calls;
     private int rounds;
+
+    /** Whether a link has brought a message since the last poll. */
+    private boolean hasNews;
 
     private record Slice(long endNs, CompletableFuture<Integer> calls) {}
 
@@ -98,13 +102,14 @@ public final class BookedCaller {
             final Runnable wake) {
         this.aeron = aeron;
         this.key = key;
+        this.wake = wake;
         local = worker == null ? null : worker.connect(wake);
         connections =
                 new PayloadConnections(
                         aeron,
                         links,
                         StreamPair.SMALL,
-                        (buffer, offset, length) -> onMessage(buffer, offset),
+                        (buffer, offset, length) -> onRemoteMessage(buffer, offset),
                         // The warm-up reports its own timeout.
                         error -> {},
                         1,
@@ -157,7 +162,7 @@ public final class BookedCaller {
     }
 
     boolean hasMessages() {
-        return local != null && local.toClient.hasMore();
+        return hasNews || local != null && local.toClient.hasMore();
     }
 
     int poll(final long nowNs) {
@@ -165,6 +170,7 @@ public final class BookedCaller {
                 aeron.conductorAgentInvoker().invoke()
                         + connections.poll(nowNs)
                         + (local == null ? 0 : local.toClient.poll(reader));
+        hasNews = false;
         final Slice current = slice;
         if (calls > 0 && nowNs - current.endNs >= 0 && current.calls.complete(calls)) {
             calls = 0;
@@ -195,6 +201,13 @@ public final class BookedCaller {
         booking.lastEnded = booking.lastAwaited - sent;
         rounds += sent > 0 ? 1 : 0;
         return sent > 0;
+    }
+
+    /** A link is read outside {@link #poll}, so the next run would wait for a timer. */
+    void onRemoteMessage(final DirectBuffer buffer, final int offset) {
+        onMessage(buffer, offset);
+        hasNews = true;
+        wake.run();
     }
 
     private void onMessage(final DirectBuffer buffer, final int offset) {
