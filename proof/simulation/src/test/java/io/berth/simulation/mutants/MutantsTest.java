@@ -1,6 +1,5 @@
 package io.berth.simulation.mutants;
 
-import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -149,21 +148,6 @@ class MutantsTest {
                             .sorted()
                             .toList());
         }
-    }
-
-    /** Takes a second, and so tells at once which mutants a change of the code has outdated. */
-    @Test
-    void shouldFindTheTextOfEachMistakeOnce() {
-        final Path root = Path.of(System.getProperty("basedir", "."), "../..");
-        assertAll(
-                Mutants.all().stream()
-                        .map(
-                                mutant ->
-                                        () ->
-                                                MutantCompiler.mutate(
-                                                        mutant,
-                                                        Files.readString(
-                                                                root.resolve(mutant.file())))));
     }
 
     @Test

@@ -16,8 +16,8 @@ final class VersionMutants {
                         "versions: each has a reservation of its own",
                         "38",
                         "ConcurrencyLimits",
-                        "? held(function)",
-                        "? functions.get(function, FunctionTable.IN_FLIGHT)",
+                        "isReserved(function) ? held(function)",
+                        "isReserved(function) ? functions.get(function, FunctionTable.IN_FLIGHT)",
                         "function limit",
                         scenario("many calls of a published version")),
                 ofHeart(
