@@ -120,6 +120,12 @@
     <field name="requestSlot" id="5" type="uint16" description="request slot of the client, from 0"/>
     <field name="reason" id="6" type="RefuseReason" description="why"/>
   </sbe:message>
+  <sbe:message name="Ping" id="7" sinceVersion="5" description="Asks whether the worker still responds (rule 75); answered with Pong if it has this id">
+    <field name="workerId" id="1" type="uint64" description="worker id issued by the log"/>
+  </sbe:message>
+  <sbe:message name="Pong" id="8" sinceVersion="5" description="Answers Ping">
+    <field name="workerId" id="1" type="uint64" description="as in Ping"/>
+  </sbe:message>
   <sbe:message name="OpenRun" id="260" sinceVersion="2" description="A Run with attributes, or whose payload follows in chunks">
     <field name="identity" id="1" type="uint64" description="names a request that its maker may repeat"/>
     <field name="roster" id="2" type="uint64" description="the newest roster that the caller knew when the attempt reached it"/>

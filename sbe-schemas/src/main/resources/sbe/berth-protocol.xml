@@ -996,6 +996,12 @@
       <field name="slots" id="8" type="uint16" description="slots of the sandbox"/>
     </group>
   </sbe:message>
+  <sbe:message name="QueryWorker" id="14" sinceVersion="5" description="Asks whether the leader misses this worker too (rule 75); answered with WorkerSilent only if it does">
+    <field name="workerId" id="1" type="uint64" description="worker id issued by the log"/>
+  </sbe:message>
+  <sbe:message name="WorkerSilent" id="37" sinceVersion="5" description="Answers QueryWorker; not numbered, because the client asks again">
+    <field name="workerId" id="1" type="uint64" description="as in QueryWorker"/>
+  </sbe:message>
   <sbe:message name="SetMaxPayload" id="266" sinceVersion="2" description="Sets the longest payload that the cell admits; answered with AdminResult">
     <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
     <field name="maxPayloadLength" id="2" type="uint32" description="bytes, at most 6,291,556"/>

@@ -6,6 +6,7 @@ import io.berth.client.protocol.ClientOutput;
 import io.berth.client.protocol.ClientProtocol;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.InvokeRequest;
+import io.berth.client.protocol.PingResult;
 import io.berth.client.protocol.Placement;
 import io.berth.client.transport.BalancerSession;
 import io.berth.client.transport.LocalWorker;
@@ -256,6 +257,11 @@ final class ClientTransport implements ClientOutput, AutoCloseable {
     @Override
     public boolean sendResultAck(final Placement placement) {
         return runs.resultAck(turn.nanoTime(), placement);
+    }
+
+    @Override
+    public PingResult sendPing(final Placement placement) {
+        return runs.ping(turn.nanoTime(), placement, versionOf(placement));
     }
 
     @Override

@@ -43,6 +43,7 @@ import io.berth.schemas.protocol.OfferServerDecoder;
 import io.berth.schemas.protocol.OwnWorkerDecoder;
 import io.berth.schemas.protocol.PeerVersionDecoder;
 import io.berth.schemas.protocol.QueryStatusDecoder;
+import io.berth.schemas.protocol.QueryWorkerDecoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.ReleaseDecoder;
 import io.berth.schemas.protocol.ResolveFunctionDecoder;
@@ -120,7 +121,7 @@ final class Permissions {
                             && heart.featureLevel() >= FeatureLevel.DEMAND
                             && isSound()
                             && has(grant, as(new HandoverDecoder()).tenant());
-            case ListHomesDecoder.TEMPLATE_ID ->
+            case ListHomesDecoder.TEMPLATE_ID, QueryWorkerDecoder.TEMPLATE_ID ->
                     calls && heart.featureLevel() >= ServerLimits.LEVEL;
             case InvokeDecoder.TEMPLATE_ID, InvokeWithDecoder.TEMPLATE_ID ->
                     calls

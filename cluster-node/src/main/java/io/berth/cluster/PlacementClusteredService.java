@@ -16,7 +16,6 @@ import io.berth.placement.StateMachine;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.view.CallJournal;
 import io.berth.schemas.protocol.DemandDecoder;
-import io.berth.schemas.protocol.ListHomesDecoder;
 import io.berth.schemas.protocol.SetStoragePolicyDecoder;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -66,7 +65,7 @@ public final class PlacementClusteredService implements ClusteredService {
     private EgressPublisher publisher;
     private CallHolder holder;
     private DemandAdapter demand;
-    private HomesAdapter homes;
+    private QueryAdapter queries;
     private LeaderPulses pulses;
     private AccessControl access;
     private SessionRoster roster;
@@ -153,7 +152,12 @@ public final class PlacementClusteredService implements ClusteredService {
         heart = heartFactory.apply(publisher);
         journal = heart.keepJournal();
         demand = new DemandAdapter(journal.showDemand(DemandBoard::new), sessions, this::mayCall);
-        homes = new HomesAdapter(journal.homes(), sessions, this::mayCall);
+        queries =
+                new QueryAdapter(
+                        journal.homes(),
+                        id -> journal.directory().isSilent(id),
+                        sessions,
+                        this::mayCall);
         pulses = new LeaderPulses(publisher, journal::directory);
         pulses.onChange(cluster.logPosition());
         nodeMessages =
@@ -264,9 +268,9 @@ public final class PlacementClusteredService implements ClusteredService {
             pulses.onDemand(sessionId, buffer, offset);
             return;
         }
-        if (homes.accepts(buffer, offset, length, heart.featureLevel())) {
-            heart.commands().nodeMessage(timestamp, sessionId, ListHomesDecoder.TEMPLATE_ID);
-            homes.onListHomes(sessionId, buffer, offset);
+        if (queries.accepts(buffer, offset, length, heart.featureLevel())) {
+            final int query = queries.onQuery(sessionId, buffer, offset);
+            heart.commands().nodeMessage(timestamp, sessionId, query);
             return;
         }
         final int templateId =

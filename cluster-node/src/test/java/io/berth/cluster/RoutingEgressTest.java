@@ -6,13 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.Cell;
 import io.berth.placement.message.ClientMessages.Rejected;
+import io.berth.placement.view.ClusterDirectory;
 import io.berth.placement.view.HomeList;
 import io.berth.schemas.protocol.HomesDecoder;
 import io.berth.schemas.protocol.ListHomesEncoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
+import io.berth.schemas.protocol.QueryWorkerEncoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.RejectedDecoder;
+import io.berth.schemas.protocol.WorkerSilentDecoder;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -21,16 +24,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the leader sends about homes, servers and tenant IDs, and to whom. */
+/** What the leader sends about homes, silent workers, servers and tenant IDs, and to whom. */
 class RoutingEgressTest implements EgressSessions {
     private static final long CALLER = 5;
 
     private final List<UnsafeBuffer> sent = new ArrayList<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final Cell cell = Cell.started();
-    private final HomesAdapter adapter =
-            new HomesAdapter(
+    private final QueryAdapter adapter =
+            new QueryAdapter(
                     cell.machine.newReader(HomeList::new),
+                    id -> cell.machine.newReader(ClusterDirectory::new).isSilent(id),
                     this,
                     (session, function) -> session == CALLER);
 
@@ -72,8 +76,8 @@ class RoutingEgressTest implements EgressSessions {
             worker.startLast();
         }
 
-        adapter.onListHomes(CALLER, listHomes(function), 0);
-        adapter.onListHomes(CALLER + 1, listHomes(function), 0);
+        adapter.onQuery(CALLER, listHomes(function), 0);
+        adapter.onQuery(CALLER + 1, listHomes(function), 0);
 
         assertEquals(
                 List.of("48 from 0 of 50", "2 from 48 of 50", "0 from 0 of 0"),
@@ -87,6 +91,51 @@ class RoutingEgressTest implements EgressSessions {
                                                 + " of "
                                                 + part.total())
                         .toList());
+    }
+
+    @Test
+    void shouldConfirmSilenceOnlyForAWorkerThatIsDisconnectedOrGone() {
+        final Cell.Worker silent = cell.worker("w1", 1, 1_000);
+        final Cell.Worker heard = cell.worker("w2", 2, 1_000);
+        assertEquals(List.of(), silentAmong(silent.id, heard.id));
+
+        for (int ms = 0; ms < 3_000; ms += 500) {
+            heard.use();
+            cell.pass(500);
+        }
+
+        assertEquals(List.of(silent.id, 99L), silentAmong(silent.id, heard.id, 99));
+    }
+
+    @Test
+    void shouldConfirmNoSilenceWhileMostWorkersAreSilent() {
+        final Cell.Worker first = cell.worker("w1", 1, 1_000);
+        cell.worker("w2", 2, 1_000);
+        cell.worker("w3", 3, 1_000);
+
+        cell.pass(10_000);
+
+        assertEquals(List.of(), silentAmong(first.id));
+    }
+
+    private List<Long> silentAmong(final long... workerIds) {
+        for (final long id : workerIds) {
+            final byte[] query =
+                    InboundSamples.bytes(
+                            new QueryWorkerEncoder()
+                                    .wrapAndApplyHeader(
+                                            InboundSamples.buffer(), 0, new MessageHeaderEncoder())
+                                    .workerId(id));
+            assertTrue(adapter.accepts(new UnsafeBuffer(query), 0, query.length, 5));
+            adapter.onQuery(CALLER, new UnsafeBuffer(query), 0);
+        }
+        return sent.stream()
+                .map(
+                        bytes ->
+                                new WorkerSilentDecoder()
+                                        .wrapAndApplyHeader(bytes, 0, header)
+                                        .workerId())
+                .toList();
     }
 
     @Test

@@ -257,7 +257,7 @@ public final class Cell {
         final String name;
         final long incarnation;
         long session;
-        long id;
+        public long id;
         long epoch;
         long nextEvent = 1;
         long applied;

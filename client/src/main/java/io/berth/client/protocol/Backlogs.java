@@ -123,7 +123,7 @@ final class Backlogs {
             core.reports.soon(nowNs, line);
             call.outcome.attempts++;
             call.outcome.rejection.copyFrom(rejection);
-            if (!completer.retry(nowNs, call, rejection.retryAfterNs)) {
+            if (!completer.retryRejected(nowNs, call)) {
                 completer.end(
                         nowNs,
                         call,

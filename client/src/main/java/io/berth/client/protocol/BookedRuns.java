@@ -27,7 +27,7 @@ final class BookedRuns {
     /** How much newer a booked call may be than a call it overtakes that awaits a request slot. */
     static final long OVERTAKEN_NS = 5_000_000L;
 
-    /** A worker in contact with the leader ends an idle booking at most this late. */
+    /** A worker in presence with the leader ends an idle booking at most this late. */
     private static final long OVERDUE_NS = 500_000_000L;
 
     private static final long UNACCEPTED_NS = 2_000_000_000L;
@@ -232,7 +232,7 @@ final class BookedRuns {
         call.outcome.onPlaced(nowNs, slot);
         core.named(call, placement.invocationId);
         slot.load.runSent(slot.line.cpuShare);
-        core.alarm.at(call.deadlineAtNs);
+        core.alarm.at(slot.load.presence.isSilent ? nowNs : call.deadlineAtNs);
         sender.sendRun(nowNs, slot);
     }
 

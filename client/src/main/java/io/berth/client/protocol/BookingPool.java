@@ -4,6 +4,7 @@ import io.berth.wire.CpuLoad;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
@@ -29,6 +30,7 @@ final class BookingPool {
 
     private final boolean isOn;
     private final int mostFunctions;
+    private final Supplier<WorkerPresence> presences;
     private final Long2ObjectHashMap<Line> lines = new Long2ObjectHashMap<>();
     private final Long2ObjectHashMap<WorkerLoad> loads = new Long2ObjectHashMap<>();
 
@@ -41,7 +43,8 @@ final class BookingPool {
     /** The payload limit that the leader's pulses name, or -1. */
     int payloadLimit = -1;
 
-    BookingPool(final ClientSettings settings) {
+    BookingPool(final ClientSettings settings, final Supplier<WorkerPresence> presences) {
+        this.presences = presences;
         isOn = settings.bookings();
         mostFunctions = settings.maxFunctions();
     }
@@ -109,7 +112,7 @@ final class BookingPool {
             if (loads.size() >= MAX_WORKERS) {
                 loads.clear();
             }
-            load = new WorkerLoad();
+            load = new WorkerLoad(presences.get());
             loads.put(workerId, load);
         }
         return load;
@@ -122,6 +125,12 @@ final class BookingPool {
         for (final Line line : lines.values()) {
             line.longestPayload = (int) Math.min(line.longestPayload, length);
         }
+    }
+
+    /** Returns null if no placement has named this worker. */
+    WorkerPresence presenceOf(final long workerId) {
+        final WorkerLoad load = loads.get(workerId);
+        return load == null ? null : load.presence;
     }
 
     /** Returns the number of idle bookings of all functions. */

@@ -66,6 +66,14 @@ final class Call {
     /** How often the call has not reached its server. */
     int undelivered;
 
+    /** When the call has last left a silent worker. */
+    long movedNs;
+
+    /**
+     * Until then no rejection ends the call, because the slot that it has left may be the cause.
+     */
+    long patientUntilNs;
+
     boolean resolvedAgain;
     boolean cancelRequested;
 
@@ -97,6 +105,8 @@ final class Call {
         listWaits = 0;
         homeWaits = 0;
         undelivered = 0;
+        movedNs = Long.MIN_VALUE;
+        patientUntilNs = Long.MIN_VALUE;
         resolvedAgain = false;
         cancelRequested = false;
         hasStreamed = false;

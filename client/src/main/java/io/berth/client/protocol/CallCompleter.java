@@ -120,15 +120,17 @@ final class CallCompleter {
 
     /**
      * Retries a rejected call like {@link #retry}. After a restart of all nodes, a client may
-     * return before any worker does. A rejection for that reason costs the call no attempt.
+     * return before any worker does. A rejection for that reason costs the call no attempt, nor
+     * does one after it has left a silent worker.
      */
     boolean retryRejected(final long nowNs, final Call call) {
         final Rejection rejection = call.outcome.rejection;
-        if (rejection.reason == EndReason.NO_CAPACITY
-                && rejection.limitAllowed == 0
-                && core.session.expectsWorkers(nowNs)
-                && core.settings.maxAttempts() > 1
-                && !call.cancelRequested) {
+        final boolean awaitsWorkers =
+                rejection.reason == EndReason.NO_CAPACITY
+                        && rejection.limitAllowed == 0
+                        && core.session.expectsWorkers(nowNs)
+                        && core.settings.maxAttempts() > 1;
+        if ((awaitsWorkers || nowNs < call.patientUntilNs) && !call.cancelRequested) {
             final long readyNs = nowNs + core.jitter.around(WORKERS_PAUSE_NS);
             if (readyNs < call.beginByNs) {
                 call.outcome.attempts--;

@@ -12,6 +12,8 @@ final class CallQueue {
     /** A worker that has not confirmed a run within this time is out of reach. */
     private static final long SILENT_WORKER_NS = 5_000_000_000L;
 
+    final SilentWorkers silent;
+
     private final ClientCore core;
     private final RequestSender sender;
     private final CallCompleter completer;
@@ -36,6 +38,7 @@ final class CallQueue {
         this.booked = booked;
         this.hold = hold;
         this.backlogs = backlogs;
+        silent = new SilentWorkers(core, sender, completer, responses, booked);
     }
 
     /** Opens requests for waiting calls while there are free slots. */
@@ -243,7 +246,9 @@ final class CallQueue {
                 }
             } else if (call != null) {
                 core.alarm.at(Math.min(call.deadlineAtNs, slot.resultLimitNs));
-                pollBegin(nowNs, slot);
+                if (!silent.poll(nowNs, slot)) {
+                    pollBegin(nowNs, slot);
+                }
             }
             sender.poll(nowNs, slot);
         }

@@ -38,7 +38,7 @@ final class ClientCore {
         jitter = new Jitter(entropy.getAsLong());
         slots = new SlotTable(settings.slotsWanted());
         calls = new CallTable(settings.slotsWanted() + Math.max(1, settings.maxQueuedCalls()));
-        bookings = new BookingPool(settings);
+        bookings = new BookingPool(settings, () -> new WorkerPresence(output, alarm));
         functions = new FunctionNames(settings.maxFunctions());
         session = new ClientSession(this, entropy);
         uploads = new Uploads(output);

@@ -35,6 +35,11 @@ public interface ClientOutput extends TransferOutput {
         return 0;
     }
 
+    /** Sends Ping to the placement's worker (rule 75). */
+    default PingResult sendPing(final Placement placement) {
+        return PingResult.UNSUPPORTED;
+    }
+
     /** Whether nobody awaits the call's result any more. */
     default boolean isAbandoned(final Object attachment) {
         return false;

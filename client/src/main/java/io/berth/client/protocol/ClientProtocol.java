@@ -20,6 +20,7 @@ import io.berth.schemas.protocol.RejectedDecoder;
 import io.berth.schemas.protocol.RoutesChangedDecoder;
 import io.berth.schemas.protocol.SlotAdviceDecoder;
 import io.berth.schemas.protocol.WaitingDecoder;
+import io.berth.schemas.protocol.WorkerSilentDecoder;
 import io.berth.wire.Endpoints;
 import io.berth.wire.PayloadLimits;
 import java.util.function.LongSupplier;
@@ -409,6 +410,7 @@ public final class ClientProtocol {
                 booked.keys.onHomes(nowNs, homes.wrapAndApplyHeader(buffer, offset, header));
                 queue.startQueued(nowNs);
             }
+            case WorkerSilentDecoder.TEMPLATE_ID -> queue.silent.onConfirmed(nowNs, header);
             case LeaderPulseDecoder.TEMPLATE_ID -> core.leader.onPulse(nowNs, header);
             case HoldCallsDecoder.TEMPLATE_ID ->
                     onHoldCalls(nowNs, holdCalls.wrapAndApplyHeader(buffer, offset, header));

@@ -24,6 +24,7 @@ final class ClientSession {
     private static final int LOAD_LEVEL = 3;
     private static final int ADVICE_LEVEL = 4;
     private static final int OWN_WORKER_LEVEL = 5;
+    private static final int SILENT_WORKER_LEVEL = 5;
 
     /** A worker that lost its session together with this client has a new one within this time. */
     private static final long WORKERS_LAG_NS = 5_000_000_000L;
@@ -100,6 +101,10 @@ final class ClientSession {
     /** Whether the cluster lists homes and takes tenant IDs. */
     boolean knowsHomes() {
         return featureLevel >= ServerLimits.LEVEL;
+    }
+
+    boolean knowsSilentWorkers() {
+        return featureLevel >= SILENT_WORKER_LEVEL;
     }
 
     boolean knowsOwnWorkers() {

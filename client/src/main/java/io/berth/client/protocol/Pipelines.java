@@ -157,6 +157,7 @@ final class Pipelines {
         return slot.booked
                 && slot.phase() == Phase.RUN_SENT
                 && slot.payloadLeft
+                && slot.load.presence.isFresh(nowNs)
                 && slot.loggedEnd == null
                 && !slot.call.cancelRequested
                 && !slot.call.request.wantsStream()

@@ -486,11 +486,16 @@ final class RequestSender {
 
     private void flushRun(final long nowNs, final RequestSlot slot) {
         final CallOutcome outcome = slot.call.outcome;
-        if (!core.uploads.sendRun(slot)) {
+        final WorkerPresence presence = slot.load.presence;
+        // A run that was never sent can still go to another worker (rule 75).
+        final boolean isWithheld =
+                slot.runsSent == 0 && !presence.isNew() && !presence.check(nowNs, slot.placement);
+        if (isWithheld || !core.uploads.sendRun(slot)) {
             outcome.problem = core.output.problemWith(slot.placement);
-            stuck = true;
+            stuck |= !isWithheld || !presence.isPinged();
             return;
         }
+        presence.onRunSent(nowNs, slot.placement);
         outcome.problem = "";
         slot.pending &= ~RequestSlot.RUN;
 

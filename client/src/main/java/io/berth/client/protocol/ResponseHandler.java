@@ -231,7 +231,9 @@ final class ResponseHandler {
         if (reason == RejectReason.UNKNOWN_FUNCTION && names.resolveAgain(nowNs, call)) {
             return;
         }
-        final boolean retriable = retryAfterNs > 0 && reason != RejectReason.CANCELLED;
+        final boolean retriable =
+                (retryAfterNs > 0 || nowNs < call.patientUntilNs)
+                        && reason != RejectReason.CANCELLED;
         if (mayRun) {
             completer.end(nowNs, call, ClientEnd.UNKNOWN, EndReason.of(reason));
         } else if (!retriable || !completer.retryRejected(nowNs, call)) {
@@ -339,6 +341,7 @@ final class ResponseHandler {
 
     /** Handles a result or function error whose checksum has been verified. */
     void onResult(final long nowNs, final RequestSlot slot, final ResultDecoder message) {
+        slot.load.presence.onHeard(nowNs);
         if (slot.call == null) {
             // The call has already finished locally, so let the worker discard the result.
             acknowledge(nowNs, slot);
@@ -411,6 +414,7 @@ final class ResponseHandler {
 
     /** Records that the worker is receiving the payload, running it or sending the result. */
     void onUnderWay(final long nowNs, final RequestSlot slot) {
+        slot.load.presence.onHeard(nowNs);
         if (slot.phase() == Phase.RUN_SENT
                 || slot.phase() == Phase.RUNNING
                 || slot.phase() == Phase.REFUSED) {

@@ -6,6 +6,7 @@ import io.berth.schemas.payload.CloseRunDecoder;
 import io.berth.schemas.payload.CreditDecoder;
 import io.berth.schemas.payload.MessageHeaderDecoder;
 import io.berth.schemas.payload.PayloadWantedDecoder;
+import io.berth.schemas.payload.PongDecoder;
 import io.berth.schemas.payload.ResultDecoder;
 import io.berth.schemas.payload.ResultOfferDecoder;
 import io.berth.schemas.payload.RunRefusedDecoder;
@@ -31,6 +32,7 @@ final class WorkerInbox {
     private final ResultOfferDecoder offer = new ResultOfferDecoder();
     private final ChunkDecoder chunk = new ChunkDecoder();
     private final CreditDecoder credit = new CreditDecoder();
+    private final PongDecoder pong = new PongDecoder();
     private final Crc32c crc = new Crc32c();
 
     WorkerInbox(final ClientCore core, final ResponseHandler responses) {
@@ -66,6 +68,8 @@ final class WorkerInbox {
                     onWanted(nowNs, wanted.wrapAndApplyHeader(buffer, offset, header));
             case CreditDecoder.TEMPLATE_ID ->
                     core.uploads.onCredit(credit.wrapAndApplyHeader(buffer, offset, header));
+            case PongDecoder.TEMPLATE_ID ->
+                    onPong(nowNs, pong.wrapAndApplyHeader(buffer, offset, header).workerId());
             case RunStatusDecoder.TEMPLATE_ID ->
                     responses.onRunStatus(nowNs, status.wrapAndApplyHeader(buffer, offset, header));
             case RunRefusedDecoder.TEMPLATE_ID ->
@@ -121,6 +125,13 @@ final class WorkerInbox {
         }
         responses.onResult(nowNs, slot, result);
         return true;
+    }
+
+    private void onPong(final long nowNs, final long workerId) {
+        final WorkerPresence presence = core.bookings.presenceOf(workerId);
+        if (presence != null) {
+            presence.onHeard(nowNs);
+        }
     }
 
     private void onWanted(final long nowNs, final PayloadWantedDecoder message) {

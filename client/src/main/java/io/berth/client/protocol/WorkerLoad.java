@@ -7,8 +7,17 @@ import io.berth.wire.CpuLoad;
  * runs that the client has sent there since. Amounts of CPU are in millicores.
  */
 final class WorkerLoad {
+    /** Any worker that responds is preferred to a silent one. */
+    private static final int SILENT_SLOWDOWN = Integer.MAX_VALUE / 2;
+
+    final WorkerPresence presence;
+
     private long available;
     private long demand;
+
+    WorkerLoad(final WorkerPresence presence) {
+        this.presence = presence;
+    }
 
     /** Stores the worker's figures. {@code newAvailable} is 0 if it does not report its load. */
     void update(final long newAvailable, final long newDemand) {
@@ -22,6 +31,9 @@ final class WorkerLoad {
 
     /** Returns the expected slowdown of a run in thousandths, or 1,000 if the load is unknown. */
     int slowdown() {
+        if (presence.isSilent) {
+            return SILENT_SLOWDOWN;
+        }
         return available == 0 ? CpuLoad.ONE : CpuLoad.slowdown(demand, available);
     }
 }

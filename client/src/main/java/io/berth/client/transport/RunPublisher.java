@@ -1,10 +1,13 @@
 package io.berth.client.transport;
 
 import io.berth.client.protocol.InvokeRequest;
+import io.berth.client.protocol.PingResult;
 import io.berth.client.protocol.Placement;
+import io.berth.client.protocol.TransferOutput;
 import io.berth.schemas.payload.BooleanType;
 import io.berth.schemas.payload.MessageHeaderEncoder;
 import io.berth.schemas.payload.OpenRunEncoder;
+import io.berth.schemas.payload.PingEncoder;
 import io.berth.schemas.payload.ResultAckEncoder;
 import io.berth.schemas.payload.RunEncoder;
 import io.berth.wire.CallAttributes;
@@ -13,7 +16,7 @@ import io.berth.wire.Downgrade;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
-/** Encodes a client's messages to workers: runs with their payloads, and acknowledgements. */
+/** Encodes a client's messages to workers: runs with their payloads, acknowledgements and pings. */
 public final class RunPublisher {
     /** Sends encoded messages to workers. */
     @FunctionalInterface
@@ -23,6 +26,7 @@ public final class RunPublisher {
     }
 
     private static final int OPEN_RUN_VERSION = 2;
+    private static final int PING_VERSION = 5;
 
     private final WorkerOffer workers;
 
@@ -37,6 +41,7 @@ public final class RunPublisher {
     private final ExpandableArrayBuffer openBuffer = new ExpandableArrayBuffer();
     private final OpenRunEncoder open = new OpenRunEncoder();
     private final ResultAckEncoder resultAck = new ResultAckEncoder();
+    private final PingEncoder ping = new PingEncoder();
 
     public RunPublisher(final WorkerOffer workers) {
         this(workers, null);
@@ -176,5 +181,19 @@ public final class RunPublisher {
                 0,
                 buffer,
                 MessageHeaderEncoder.ENCODED_LENGTH + resultAck.encodedLength());
+    }
+
+    /** Pings the placement's worker, which reads this version of the schema. */
+    public PingResult ping(final long nowNs, final Placement placement, final int version) {
+        if (version == TransferOutput.NOT_CONNECTED) {
+            return PingResult.REFUSED;
+        }
+        if (version < PING_VERSION || isLocal(placement)) {
+            return PingResult.UNSUPPORTED;
+        }
+        ping.wrapAndApplyHeader(buffer, 0, header).workerId(placement.workerId);
+        return offer(nowNs, placement, placement.incarnation, buffer, ping.limit())
+                ? PingResult.SENT
+                : PingResult.REFUSED;
     }
 }

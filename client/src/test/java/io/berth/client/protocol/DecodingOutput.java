@@ -10,6 +10,7 @@ import io.berth.schemas.protocol.InvokeDecoder;
 import io.berth.schemas.protocol.InvokeWithDecoder;
 import io.berth.schemas.protocol.ListHomesDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
+import io.berth.schemas.protocol.QueryWorkerDecoder;
 import io.berth.schemas.protocol.ReleaseDecoder;
 import io.berth.schemas.protocol.ResolveFunctionDecoder;
 import io.berth.schemas.protocol.ResolveRouteDecoder;
@@ -24,6 +25,7 @@ public abstract class DecodingOutput implements ClientOutput {
     final List<Long> heldCalls = new ArrayList<>();
 
     int demands;
+    int workerQueries;
 
     private final StructureCheck structure = StructureCheck.protocol();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -63,6 +65,7 @@ public abstract class DecodingOutput implements ClientOutput {
                     onInvokeWith(new InvokeWithDecoder().wrapAndApplyHeader(message, 0, header));
             case ListHomesDecoder.TEMPLATE_ID ->
                     onListHomes(new ListHomesDecoder().wrapAndApplyHeader(message, 0, header));
+            case QueryWorkerDecoder.TEMPLATE_ID -> isTaken() && ++workerQueries > 0;
             case DemandDecoder.TEMPLATE_ID -> isTaken() && ++demands > 0;
             default -> throw new AssertionError("no message of a client: " + templateId);
         };

@@ -1,6 +1,7 @@
 package io.berth.client.protocol;
 
 import io.berth.schemas.payload.BookingRefusedEncoder;
+import io.berth.schemas.payload.PongEncoder;
 import io.berth.schemas.payload.RefuseReason;
 import io.berth.schemas.payload.ResultEncoder;
 import io.berth.schemas.payload.RunEnd;
@@ -22,6 +23,7 @@ import io.berth.schemas.protocol.PlacedEncoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.RejectedEncoder;
 import io.berth.schemas.protocol.WaitingEncoder;
+import io.berth.schemas.protocol.WorkerSilentEncoder;
 import io.berth.wire.Crc32c;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -384,6 +386,20 @@ public final class Peers {
                         .requestSlot(requestSlot)
                         .reason(RefuseReason.REVOKED);
         fromWorker(nowNs, refused.encodedLength());
+    }
+
+    void onPong(final long nowNs, final long workerId) {
+        fromWorker(
+                nowNs,
+                new PongEncoder()
+                        .wrapAndApplyHeader(buffer, 0, payloadHeader)
+                        .workerId(workerId)
+                        .encodedLength());
+    }
+
+    void onWorkerSilent(final long nowNs, final long workerId) {
+        new WorkerSilentEncoder().wrapAndApplyHeader(buffer, 0, header).workerId(workerId);
+        client.onBalancerMessage(nowNs, buffer, 0);
     }
 
     private void fromWorker(final long nowNs, final int encodedLength) {

@@ -35,6 +35,7 @@ final class RecordingOutput extends DecodingOutput {
     final List<End> ends = new ArrayList<>();
     int abandonChecks;
     int workerVersion = 1;
+    PingResult pings = PingResult.UNSUPPORTED;
     final List<Long> nonces = new ArrayList<>();
     boolean refusing;
 
@@ -227,5 +228,13 @@ final class RecordingOutput extends DecodingOutput {
     @Override
     public int versionOf(final Placement placement) {
         return workerVersion;
+    }
+
+    @Override
+    public PingResult sendPing(final Placement placement) {
+        if (pings == PingResult.SENT) {
+            say("ping " + placement.workerId);
+        }
+        return pings;
     }
 }

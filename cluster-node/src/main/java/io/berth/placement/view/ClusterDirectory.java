@@ -91,6 +91,22 @@ public final class ClusterDirectory {
                         table.get(worker, WorkerTable.BUSY));
     }
 
+    /**
+     * Returns whether the worker is gone, or is disconnected with nothing but its grace left (rule
+     * 75).
+     */
+    public boolean isSilent(final long workerId) {
+        final int worker = state.findWorker(workerId);
+        if (worker == WorkerTable.NONE) {
+            return true;
+        }
+        final int current = state.workers.get(worker, WorkerTable.STATE);
+        return current == WorkerState.DEAD.value()
+                || current == WorkerState.DISCONNECTED.value()
+                        && state.workers.get(worker, WorkerTable.LEASED_UNTIL_NS) <= state.nowNs()
+                        && state.cell.get(ClusterTable.SILENCE_UNTIL_NS) <= state.nowNs();
+    }
+
     /** Returns the workers that accept new sandboxes. */
     public List<Candidate> candidates() {
         final WorkerTable table = state.workers;

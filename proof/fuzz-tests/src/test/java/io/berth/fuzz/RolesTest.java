@@ -12,7 +12,7 @@ class RolesTest {
     private static final String OF_ANY_TENANT =
             "PeerVersion ClientHello ClientResync ClientGoodbye Invoke Cancel Release HeldCalls"
                     + " ListFunctions ListTenants ListInvocations ListHeldCalls QueryStatus"
-                    + " DescribePolicy DescribeInvocation Explain Demand OwnWorker InvokeWith ListHomes";
+                    + " DescribePolicy DescribeInvocation Explain Demand OwnWorker InvokeWith ListHomes QueryWorker";
     private static final String OF_CALLERS =
             OF_ANY_TENANT
                     + " ResolveFunction DescribeFunction ResolveRoute ListVersions DescribeTenantDocument";

@@ -8,6 +8,7 @@ import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.ClientProtocol;
 import io.berth.client.protocol.ClientSettings;
 import io.berth.client.protocol.InvokeRequest;
+import io.berth.client.protocol.PingResult;
 import io.berth.client.protocol.Placement;
 import io.berth.simulation.model.Call;
 import io.berth.simulation.model.LoadEvent;
@@ -370,6 +371,18 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
         final SimulatedWorker worker = world.workerAt(placement.endpoint);
         final byte[] message = world.wire.resultAck(placement);
         return world.payloads.send(name(), worker, toLife -> worker.onCaller(message, 0));
+    }
+
+    @Override
+    public PingResult sendPing(final Placement placement) {
+        final SimulatedWorker worker = world.workerAt(placement.endpoint);
+        final long replyTo = world.replyTo(this, life());
+        return world.wire.ping(
+                placement,
+                versionOf(placement),
+                message ->
+                        world.payloads.send(
+                                name(), worker, toLife -> worker.onCaller(message, replyTo)));
     }
 
     @Override

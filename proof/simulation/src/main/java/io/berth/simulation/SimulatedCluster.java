@@ -8,6 +8,7 @@ import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.DemandDecoder;
 import io.berth.schemas.protocol.ListHomesDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
+import io.berth.schemas.protocol.QueryWorkerDecoder;
 import io.berth.simulation.model.Call;
 import io.berth.simulation.model.SimulationRandom;
 import io.berth.simulation.model.VirtualTime;
@@ -372,7 +373,10 @@ public final class SimulatedCluster {
             return false;
         }
         final int templateId = new MessageHeaderDecoder().wrap(message, 0).templateId();
-        if (templateId != DemandDecoder.TEMPLATE_ID && templateId != ListHomesDecoder.TEMPLATE_ID) {
+        final boolean isQuery =
+                templateId == ListHomesDecoder.TEMPLATE_ID
+                        || templateId == QueryWorkerDecoder.TEMPLATE_ID;
+        if (templateId != DemandDecoder.TEMPLATE_ID && !isQuery) {
             return send(session, wire.decode(session.id, message, length));
         }
         final byte[] question = Wire.copy(message, length);
@@ -386,8 +390,13 @@ public final class SimulatedCluster {
                     if (!leaderUp || !session.openInLog || sentTerm != term) {
                         return;
                     }
-                    if (templateId == ListHomesDecoder.TEMPLATE_ID) {
-                        for (final byte[] part : wire.homes(heart.homes(), session.id, question)) {
+                    if (isQuery) {
+                        for (final byte[] part :
+                                wire.query(
+                                        heart.homes(),
+                                        heart.directory()::isSilent,
+                                        session.id,
+                                        question)) {
                             post(session, entry.get(0), part, 0);
                         }
                     } else {

@@ -2,16 +2,17 @@ package io.berth.simulation;
 
 import io.berth.client.protocol.ClientProtocol;
 import io.berth.client.protocol.InvokeRequest;
+import io.berth.client.protocol.PingResult;
 import io.berth.client.protocol.Placement;
 import io.berth.client.transport.RunPublisher;
 import io.berth.cluster.DemandAdapter;
 import io.berth.cluster.EgressPublisher;
 import io.berth.cluster.EgressSessions;
-import io.berth.cluster.HomesAdapter;
 import io.berth.cluster.IngressAdapter;
 import io.berth.cluster.LeaderPulses;
 import io.berth.cluster.Outbox;
 import io.berth.cluster.PlacementCertifier;
+import io.berth.cluster.QueryAdapter;
 import io.berth.cluster.ServiceEvents;
 import io.berth.demand.DemandBoard;
 import io.berth.placement.PlacementCommands;
@@ -32,7 +33,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -187,14 +190,19 @@ public final class Wire {
         return advice;
     }
 
-    /** Returns the leader's responses to a ListHomes message. */
-    List<byte[]> homes(final HomeList list, final long sessionId, final byte[] question) {
+    /** Returns the leader's responses to ListHomes or QueryWorker. */
+    List<byte[]> query(
+            final HomeList list,
+            final LongPredicate isSilent,
+            final long sessionId,
+            final byte[] question) {
         final List<byte[]> parts = new ArrayList<>();
-        new HomesAdapter(
+        new QueryAdapter(
                         list,
+                        isSilent,
                         new Egress((session, bytes) -> parts.add(bytes)),
                         (session, function) -> true)
-                .onListHomes(sessionId, checked(question), 0);
+                .onQuery(sessionId, checked(question), 0);
         return parts;
     }
 
@@ -321,5 +329,11 @@ public final class Wire {
         public void onInternalError(final Throwable failure) {
             problem = failure.toString();
         }
+    }
+
+    PingResult ping(
+            final Placement placement, final int version, final Predicate<byte[]> transport) {
+        final PingResult result = runs.ping(0, placement, version);
+        return result != PingResult.SENT || transport.test(toWorker) ? result : PingResult.REFUSED;
     }
 }

@@ -15,6 +15,8 @@ import io.berth.schemas.payload.CloseRunEncoder;
 import io.berth.schemas.payload.MessageHeaderDecoder;
 import io.berth.schemas.payload.MessageHeaderEncoder;
 import io.berth.schemas.payload.OpenRunDecoder;
+import io.berth.schemas.payload.PingDecoder;
+import io.berth.schemas.payload.PongEncoder;
 import io.berth.schemas.payload.RefuseReason;
 import io.berth.schemas.payload.ResultEncoder;
 import io.berth.schemas.payload.RunDecoder;
@@ -56,6 +58,9 @@ final class EchoWorker {
     private final Subscription runs;
     private ExclusivePublication results;
 
+    /** The worker that the latest message has pinged, or 0 if that was a run. */
+    private long pingedId;
+
     /** Null unless the process uses links. */
     private final CallerLinks callers;
 
@@ -91,7 +96,7 @@ final class EchoWorker {
 
     private void respondOnLink(
             final long replyTo, final DirectBuffer buffer, final int offset, final int length) {
-        if (isRun(buffer, offset)) {
+        if (needsResponse(buffer, offset)) {
             callers.send(replyTo, out, response());
         }
     }
@@ -115,27 +120,40 @@ final class EchoWorker {
 
     /** Back pressure needs no handling, since the client resends its run. */
     private void respondOverAeron(final DirectBuffer buffer, final int offset) {
-        if (isRun(buffer, offset)) {
+        if (needsResponse(buffer, offset)) {
             results.offer(out, 0, response(), PayloadChannels.WORKER_VERSION);
         }
     }
 
     private void respondInMemory(final DirectBuffer buffer, final int offset) {
-        if (isRun(buffer, offset)) {
+        if (needsResponse(buffer, offset)) {
             local.links()[0].toClient.offer(out, response(), null);
         }
     }
 
-    private boolean isRun(final DirectBuffer buffer, final int offset) {
+    private boolean needsResponse(final DirectBuffer buffer, final int offset) {
         if (header.wrap(buffer, offset).templateId() != OpenRunDecoder.TEMPLATE_ID) {
-            return false;
+            pingedId =
+                    header.templateId() == PingDecoder.TEMPLATE_ID
+                            ? new PingDecoder()
+                                    .wrapAndApplyHeader(buffer, offset, header)
+                                    .workerId()
+                            : 0;
+            return pingedId != 0;
         }
+        pingedId = 0;
         open.wrapAndApplyHeader(buffer, offset, header).wrapRun(view);
         run.wrapAndApplyHeader(view, 0, header).wrapBody(body);
         return true;
     }
 
     private int response() {
+        if (pingedId != 0) {
+            return new PongEncoder()
+                    .wrapAndApplyHeader(out, 0, outHeader)
+                    .workerId(pingedId)
+                    .limit();
+        }
         return run.sequence() > RUNS_PER_BOOKING && BookingMark.isBooking(run.payloadLength())
                 ? refusal()
                 : echo();

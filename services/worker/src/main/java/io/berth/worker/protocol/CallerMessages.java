@@ -3,7 +3,10 @@ package io.berth.worker.protocol;
 import io.berth.schemas.payload.ChunkDecoder;
 import io.berth.schemas.payload.CreditDecoder;
 import io.berth.schemas.payload.MessageHeaderDecoder;
+import io.berth.schemas.payload.MessageHeaderEncoder;
 import io.berth.schemas.payload.OpenRunDecoder;
+import io.berth.schemas.payload.PingDecoder;
+import io.berth.schemas.payload.PongEncoder;
 import io.berth.schemas.payload.ResultAckDecoder;
 import io.berth.schemas.payload.RunDecoder;
 import io.berth.wire.StructureCheck;
@@ -12,6 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Decodes and dispatches the messages that callers send to the worker. */
 final class CallerMessages {
+    private final Registration registration;
     private final RunAdmission admission;
     private final ResultStore results;
     private final StructureCheck structure = StructureCheck.payload();
@@ -21,9 +25,16 @@ final class CallerMessages {
     private final ResultAckDecoder ack = new ResultAckDecoder();
     private final ChunkDecoder chunk = new ChunkDecoder();
     private final CreditDecoder credit = new CreditDecoder();
+    private final PingDecoder ping = new PingDecoder();
+    private final PongEncoder pong = new PongEncoder();
+    private final MessageHeaderEncoder pongHeader = new MessageHeaderEncoder();
     private final RunInput input = new RunInput();
 
-    CallerMessages(final RunAdmission admission, final ResultStore results) {
+    CallerMessages(
+            final Registration registration,
+            final RunAdmission admission,
+            final ResultStore results) {
+        this.registration = registration;
         this.admission = admission;
         this.results = results;
     }
@@ -60,6 +71,8 @@ final class CallerMessages {
                 ack.wrapAndApplyHeader(buffer, offset, header);
                 results.acknowledge(ack.invocationId(), ack.token());
             }
+            case PingDecoder.TEMPLATE_ID ->
+                    onPing(replyTo, ping.wrapAndApplyHeader(buffer, offset, header).workerId());
             case ChunkDecoder.TEMPLATE_ID ->
                     admission.arrivals.onChunk(
                             nowNs, replyTo, chunk.wrapAndApplyHeader(buffer, offset, header));
@@ -82,5 +95,15 @@ final class CallerMessages {
         return template < 0 && structure.lowestVersion(buffer, offset, length) > 0
                 ? header.wrap(buffer, offset).templateId()
                 : template;
+    }
+
+    /**
+     * A later incarnation does not respond, because it would refuse the caller's runs (rule 75).
+     */
+    private void onPing(final long replyTo, final long workerId) {
+        if (workerId == registration.workerId) {
+            pong.wrapAndApplyHeader(registration.buffer, 0, pongHeader).workerId(workerId);
+            registration.output.sendToCaller(replyTo, registration.buffer, pong.limit());
+        }
     }
 }

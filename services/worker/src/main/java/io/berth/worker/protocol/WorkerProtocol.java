@@ -114,7 +114,7 @@ public final class WorkerProtocol implements ForwardingListener {
                         supervisor,
                         bookings,
                         random);
-        callers = new CallerMessages(admission, results);
+        callers = new CallerMessages(registration, admission, results);
         intake =
                 new ResultIntake(
                         registration, table, supervisor, results.deliveries, admission.successors);
