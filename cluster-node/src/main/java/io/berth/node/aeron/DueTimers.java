@@ -3,6 +3,7 @@ package io.berth.node.aeron;
 import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.TimerService;
 import io.aeron.cluster.TimerServiceSupplier;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import org.agrona.collections.Long2LongHashMap;
@@ -13,6 +14,12 @@ import org.agrona.collections.Long2LongHashMap;
  */
 public final class DueTimers implements TimerServiceSupplier {
     private static final long NONE = Long.MAX_VALUE;
+
+    /**
+     * A later deadline stems from before the clock was set back. An early timer is harmless (rule
+     * 8).
+     */
+    private static final long LONGEST_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Long2LongHashMap deadlines = new Long2LongHashMap(NONE);
     private IntSupplier afterPoll = () -> 0;
@@ -55,6 +62,11 @@ public final class DueTimers implements TimerServiceSupplier {
 
         @Override
         public int poll(final long now) {
+            if (!deadlines.isEmpty() && nextDeadline() - now > LONGEST_DELAY_NS) {
+                for (final long timer : List.copyOf(deadlines.keySet())) {
+                    scheduleTimerForCorrelationId(timer, now + LONGEST_DELAY_NS);
+                }
+            }
             return timers.poll(now) + afterPoll.getAsInt();
         }
 

@@ -6,10 +6,10 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.Cluster;
+import io.aeron.cluster.service.ClusterClock;
 import io.berth.transport.ActiveStreams;
 import io.berth.transport.ArrivalListener;
 import io.berth.transport.ParkingWaiter;
-import io.berth.transport.ProcessClock;
 import io.berth.transport.SocketWaiter;
 import io.berth.transport.WaitingIdleStrategy;
 import io.berth.transport.WakingIdleStrategy;
@@ -44,6 +44,7 @@ public final class NodeWaits implements AutoCloseable {
     private volatile LongSupplier serviceDueNs = () -> SERVICE_LONGEST_NS;
 
     // Owned by the node's thread.
+    private ClusterClock clock;
     private Counter role;
     private Counter commitPosition;
     private long toldPosition;
@@ -102,6 +103,7 @@ public final class NodeWaits implements AutoCloseable {
 
     /** Attaches the consensus module's counters. Call this before the first duty cycle. */
     public void follow(final ConsensusModule.Context consensus) {
+        clock = consensus.clusterClock();
         commitPosition = consensus.commitPositionCounter();
         role = consensus.clusterNodeRoleCounter();
         consensusStreamId = consensus.consensusStreamId();
@@ -146,10 +148,10 @@ public final class NodeWaits implements AutoCloseable {
     private long untilDueNs() {
         final boolean leads = role.get() == Cluster.Role.LEADER.code();
         final long longestNs = pace.longestWaitNs(System.nanoTime(), leads, commitPosition.get());
-        if (!leads) {
+        if (!leads || timers.nextDeadline() == Long.MAX_VALUE) {
             return longestNs;
         }
-        final long untilTimerNs = timers.nextDeadline() - ProcessClock.INSTANCE.timeNs();
+        final long untilTimerNs = clock.convertToNanos(timers.nextDeadline()) - clock.timeNanos();
         // Pad the wait, because one under a millisecond returns immediately.
         return Math.min(longestNs, Math.max(0, untilTimerNs) + WaitingIdleStrategy.SHORT_NS);
     }

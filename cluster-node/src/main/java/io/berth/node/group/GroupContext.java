@@ -22,6 +22,7 @@ import io.berth.node.access.IngressGuard;
 import io.berth.node.access.SessionAuthenticator;
 import io.berth.node.aeron.ActiveIngress;
 import io.berth.node.aeron.Candidacy;
+import io.berth.node.aeron.DatedClock;
 import io.berth.node.aeron.ElectionPatience;
 import io.berth.node.aeron.NewLeaderGrace;
 import io.berth.node.aeron.NodeClock;
@@ -305,8 +306,12 @@ public class GroupContext extends MemberContext {
         }
         return consensus
                 .clusterClock(
-                        new PatientClock(
-                                new NodeClock(), configuration.failover(), patience::onCycle))
+                        new DatedClock(
+                                new PatientClock(
+                                        new NodeClock(),
+                                        configuration.failover(),
+                                        patience::onCycle),
+                                ProcessClock.INSTANCE::systemAheadNs))
                 .clusterTimeConsumerSupplier(ignored -> this::afterCycle)
                 .random(
                         patience.nominations(

@@ -39,7 +39,7 @@ public final class BackupKeeper implements AutoCloseable {
     private final Consumer<String> log;
     private final BackgroundThread thread;
 
-    // Owned by the keeper's thread. Times are in seconds since 1970.
+    // Owned by the keeper's thread. Times are in seconds, and the two deadlines are steady.
     private long snapshotCount = -1;
     private long snapshotS;
     private long askFromS;
@@ -73,7 +73,7 @@ public final class BackupKeeper implements AutoCloseable {
             askFromS = after(LEADS_FIRST_S);
             while (!thread.pause(LOOK_MS)) {
                 final long count = operations.snapshotCount();
-                if (count != snapshotCount && nowS() >= copyFromS) {
+                if (count != snapshotCount && steadyS() >= copyFromS) {
                     copy(store, count);
                     publish(store);
                 }
@@ -87,7 +87,7 @@ public final class BackupKeeper implements AutoCloseable {
     }
 
     private boolean isSnapshotDue() {
-        return nowS() >= askFromS
+        return steadyS() >= askFromS
                 && settings.period(snapshotS) != settings.period(nowS())
                 && storage.fitsSnapshot();
     }
@@ -166,10 +166,14 @@ public final class BackupKeeper implements AutoCloseable {
 
     /** Returns a deadline, capped at half an interval so that no interval misses its backup. */
     private long after(final long seconds) {
-        return nowS() + Math.min(seconds, settings.intervalS() / 2);
+        return steadyS() + Math.min(seconds, settings.intervalS() / 2);
     }
 
     private static long nowS() {
+        return Instant.now().getEpochSecond();
+    }
+
+    private static long steadyS() {
         return TimeUnit.MILLISECONDS.toSeconds(ProcessClock.INSTANCE.time());
     }
 

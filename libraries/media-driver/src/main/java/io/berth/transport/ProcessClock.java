@@ -44,4 +44,9 @@ public final class ProcessClock implements EpochClock {
     public long timeNs() {
         return clock.nanoTime();
     }
+
+    /** Returns by how much the system clock has been set forward since this clock read it. */
+    public long systemAheadNs() {
+        return System.currentTimeMillis() * NS_PER_MS - timeNs();
+    }
 }
