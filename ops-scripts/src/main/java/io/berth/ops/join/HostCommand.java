@@ -5,13 +5,17 @@ import io.berth.client.transport.KeyFinder;
 import io.berth.config.ConfigurationException;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
+import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
 import io.berth.control.Fields;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
+import io.berth.front.FrontEndSettings;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.NodeStartException;
+import io.berth.node.network.PathTests;
+import io.berth.node.network.PortList;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ClustersFile;
 import io.berth.ops.cli.RunsCommands;
@@ -33,7 +37,9 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.locks.LockSupport;
@@ -152,20 +158,25 @@ abstract class HostCommand extends WritingCommand implements RunsCommands {
         }
     }
 
-    /** Tests the network and, once the cluster has all its nodes, the services and a function. */
-    final void finish(final Set<HostRole> roles, final Admission cluster) throws IOException {
-        final String ingress = String.join(",", cluster.nodes());
-        remember(roles, cluster, ingress);
+    /**
+     * Tests the network and, once the cluster has all its nodes, the services and a function.
+     *
+     * @param askAgain tells which hosts are missing now, since others may have joined meanwhile.
+     */
+    final void finish(
+            final Set<HostRole> roles, final Admission first, final Step<Admission> askAgain)
+            throws IOException {
+        final String ingress = String.join(",", first.nodes());
+        remember(roles, first, ingress);
         final ClusterHandle handle =
                 new ClusterHandle(ingress, HostFiles.keyOf(Collections.max(roles)));
-        final List<String> joined =
-                cluster.nodes().stream()
-                        .map(MemberEndpoints::host)
-                        .filter(host -> !cluster.missing().contains(host))
-                        .toList();
+        final List<String> down =
+                roles.contains(HostRole.NODE) ? List.of() : minorityDown(handle, first);
         // A closed port would prevent an election, so the nodes are tested before the wait for a
         // leader.
-        awaitNone(() -> NetworkPaths.check(handle, joined, note -> {}));
+        awaitNone(() -> NetworkPaths.check(handle, hostsOf(first, down), note -> {}));
+        final Admission cluster = first.missing().isEmpty() ? first : askAgain.run();
+        final List<String> joined = hostsOf(cluster, down);
         if (!cluster.missing().isEmpty()) {
             out.println(
                     "The cluster starts when these hosts have joined: "
@@ -192,9 +203,52 @@ abstract class HostCommand extends WritingCommand implements RunsCommands {
                         .text("result"));
         out.println(
                 "The cluster is ready."
-                        + (cluster.frontEnd().isEmpty()
+                        + (!hasFrontEnd(cluster)
                                 ? ""
                                 : " Lambda's API is at " + HostSetup.urlOf(cluster.frontEnd())));
+    }
+
+    private static List<String> hostsOf(final Admission cluster, final List<String> down) {
+        return cluster.nodes().stream()
+                .map(MemberEndpoints::host)
+                .filter(host -> !cluster.missing().contains(host) && !down.contains(host))
+                .toList();
+    }
+
+    /**
+     * Warns of nodes that do not respond, and returns their hosts, unless the others are no
+     * majority.
+     */
+    private List<String> minorityDown(final ClusterHandle handle, final Admission cluster) {
+        final Map<String, String> reasons = new LinkedHashMap<>();
+        for (final String node :
+                cluster.missing().isEmpty() ? cluster.nodes() : List.<String>of()) {
+            try {
+                PortList.ask(new ControlChannel(node, handle::identity));
+            } catch (final ControlException response) {
+                // The node runs, and the tests of its paths explain a refusal.
+            } catch (final IOException silence) {
+                reasons.put(MemberEndpoints.host(node), Errors.reason(silence));
+            }
+        }
+        if (2 * reasons.size() >= cluster.nodes().size()) {
+            return List.of();
+        }
+        reasons.forEach(
+                (host, reason) ->
+                        output.warn(
+                                "the node at %s does not respond (%s), so the paths to its host are not tested: run 'berth cluster check-network' when it is back"
+                                        .formatted(host, reason)));
+        return List.copyOf(reasons.keySet());
+    }
+
+    /** A restored cluster may know only the front ends of hosts that are gone. */
+    private static boolean hasFrontEnd(final Admission cluster) {
+        return !cluster.frontEnd().isEmpty()
+                && new PathTests("", "")
+                        .tcp(cluster.frontEnd() + ':' + FrontEndSettings.DEFAULT_PORT)
+                        .broken()
+                        .isEmpty();
     }
 
     private void remember(final Set<HostRole> roles, final Admission cluster, final String ingress)
@@ -230,7 +284,7 @@ abstract class HostCommand extends WritingCommand implements RunsCommands {
                 () -> {
                     final List<String> found = problems.run();
                     if (!found.isEmpty()) {
-                        throw new IOException(String.join("; ", found));
+                        throw new IOException(Obstacles.summary(found));
                     }
                     return found;
                 });
@@ -253,7 +307,7 @@ abstract class HostCommand extends WritingCommand implements RunsCommands {
                 }
                 if (!hasTold && waitedNs > NOTICE.toNanos()) {
                     hasTold = true;
-                    output.tell("still waiting: " + ex.getMessage());
+                    output.tell("still waiting: " + Obstacles.whileWaiting(ex.getMessage()));
                 }
                 LockSupport.parkNanos(POLL.toNanos());
             }

@@ -40,6 +40,8 @@ import java.util.stream.Stream;
 final class HostFiles {
     static final String AUTHORITY = "ca.crt";
 
+    private static final Path MOVED_FROM = ServiceUser.SETTINGS.resolve("moved-from");
+
     private HostFiles() {}
 
     private static Path nodeDirectory() {
@@ -83,6 +85,24 @@ final class HostFiles {
                                 ? LinkSettings.REQUIRED
                                 : LinkSettings.OFF)
                 : Optional.empty();
+    }
+
+    /** Returns the address that a single server is leaving, until its keys have been revoked. */
+    static Optional<String> formerAddress() throws IOException {
+        return Files.exists(MOVED_FROM)
+                ? Optional.of(Files.readString(MOVED_FROM).strip())
+                : Optional.empty();
+    }
+
+    /** Records the start of a move, unless an earlier one is unfinished. */
+    static void beginMove(final String former) throws IOException {
+        if (formerAddress().isEmpty()) {
+            DurableFiles.write(MOVED_FROM, (former + '\n').getBytes(UTF_8));
+        }
+    }
+
+    static void endMove() throws IOException {
+        DurableFiles.delete(MOVED_FROM);
     }
 
     static Path masterKey() {

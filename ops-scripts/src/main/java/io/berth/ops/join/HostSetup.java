@@ -79,7 +79,8 @@ final class HostSetup {
         if (!services.isEmpty()) {
             HostFiles.writeAuthority(ServiceUser.SETTINGS, authority, links);
         }
-        if (roles.contains(HostRole.NODE) && !HostFiles.hasFixedNodes()) {
+        if (roles.contains(HostRole.NODE)
+                && (!HostFiles.hasFixedNodes() || HostFiles.formerAddress().isPresent())) {
             // Nobody gets this key. It closes a new cluster until its hosts' keys are authorised.
             final String firstKey =
                     HostService.NODE.stored(
@@ -238,7 +239,7 @@ final class HostSetup {
                                             .map(HostService::unit)
                                             .collect(Collectors.joining(", "))
                                     + '.');
-            if (!ServiceManager.hasSystemd()) {
+            if (!ServiceManager.hasSystemd() && System.getenv("IN_BERTH_CONTAINER") == null) {
                 output.warn(
                         "this host has no systemd, so nothing starts these services after a reboot");
             }
@@ -249,11 +250,14 @@ final class HostSetup {
      * Returns a setting's stored value, unless it has none or has the default for the node's
      * previous address.
      */
-    private String moved(final HostService service, final String key, final String usual) {
+    private String moved(final HostService service, final String key, final String usual)
+            throws IOException {
         final String former =
-                before.getOrDefault(HostService.NODE, Map.of())
-                        .getOrDefault(HttpAddress.KEY, address)
-                        .replaceFirst(":\\d+$", "");
+                HostFiles.formerAddress()
+                        .orElse(
+                                before.getOrDefault(HostService.NODE, Map.of())
+                                        .getOrDefault(HttpAddress.KEY, address)
+                                        .replaceFirst(":\\d+$", ""));
         final String stored = service.stored(key, usual);
         final boolean hasMoved =
                 !HostService.NODE.stored(HttpAddress.KEY, "").startsWith(former + ':');

@@ -35,6 +35,8 @@ import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +63,7 @@ public final class InitHostCommand extends HostCommand {
             names = "--hosts",
             paramLabel = "HOST,…",
             description =
-                    "Addresses of all nodes' hosts, including this one: usually three or five (default: only this host).")
+                    "Addresses of all nodes' hosts, including this one: usually three or five (default: only this host). For an existing single server, its new address.")
     private String hosts;
 
     @Option(
@@ -97,6 +99,7 @@ public final class InitHostCommand extends HostCommand {
         requireNoRunningCluster(others, self, fingerprint);
         final LinkSettings chosen = links(others, fingerprint);
         HostFiles.writeMasterKey(HostFiles.masterKey(), master, output);
+        final String former = leaveFormerAddress(nodes, roles);
         prepare(
                         roles,
                         address,
@@ -108,7 +111,7 @@ public final class InitHostCommand extends HostCommand {
                         domain != null,
                         roles.contains(HostRole.FRONT_END) ? address : "");
 
-        final Applicant host = Applicant.of(address, "", "", HostFiles.identities(roles));
+        final Applicant host = Applicant.of(address, "", former, HostFiles.identities(roles));
         final Function<List<StoredToken>, Admission> register =
                 tokens -> {
                     final String request =
@@ -124,7 +127,13 @@ public final class InitHostCommand extends HostCommand {
                                             request));
                 };
         final Admission cluster = register.apply(List.of());
-        finish(roles, cluster);
+        if (!former.isEmpty()) {
+            HostFiles.endMove();
+            out.printf(
+                    "The server has moved from %s to %s. All other machines must join again.%n",
+                    former, address);
+        }
+        finish(roles, cluster, () -> cluster);
 
         // Until there is a leader, only this node knows the tokens, so it comes first.
         final String ingress =
@@ -148,8 +157,48 @@ public final class InitHostCommand extends HostCommand {
         out.printf("%n%s%n", HostFiles.adviceOn(HostFiles.masterKey()));
     }
 
-    private static HostAddress selfAmong(final List<HostAddress> nodes) {
+    /**
+     * Stops a single server that has a new address, and returns its former address or an empty
+     * string. Keys are named after addresses, so its services get new ones.
+     */
+    private static String leaveFormerAddress(
+            final List<HostAddress> nodes, final Set<HostRole> roles) throws IOException {
+        final List<HostAddress> stored = storedNodes();
+        final boolean moves = HostFiles.hasFixedNodes() && !nodes.equals(stored);
+        if (!moves && HostFiles.formerAddress().isEmpty()) {
+            return "";
+        }
+        final List<HostService> services = new ArrayList<>(List.of(HostService.values()));
+        services.removeIf(
+                service ->
+                        !Files.exists(HostFiles.keyOf(service.role))
+                                && !roles.contains(service.role));
+        Checks.check(
+                HostService.of(roles).containsAll(services),
+                "all of a server's services move together: name them in --roles, or omit it");
+        HostFiles.beginMove(stored.get(0).host());
+        Collections.reverse(services);
+        for (final HostService service : services) {
+            ServiceManager.stop(service);
+            if (service.role != HostRole.NODE) {
+                Files.deleteIfExists(HostFiles.keyOf(service.role));
+            }
+        }
+        return HostFiles.formerAddress().orElseThrow();
+    }
+
+    private static List<HostAddress> storedNodes() {
+        return HostService.NODE.stored(MemberEndpoints.KEY, null) == null
+                ? null
+                : parse(NodeConfiguration.load(HostService.NODE.file()).ingress());
+    }
+
+    private HostAddress selfAmong(final List<HostAddress> nodes) {
         final List<HostAddress> here = nodes.stream().filter(HostAddress::isHere).toList();
+        Checks.check(
+                hosts != null || nodes.size() > 1 || !here.isEmpty(),
+                "this server no longer has the address %s: name its new one with --hosts"
+                        .formatted(nodes.get(0).host()));
         Checks.check(
                 here.size() == 1,
                 "this host has %s of the addresses in --hosts, but needs exactly one"
@@ -244,10 +293,7 @@ public final class InitHostCommand extends HostCommand {
     }
 
     private List<HostAddress> nodes() throws IOException {
-        final List<HostAddress> stored =
-                HostService.NODE.stored(MemberEndpoints.KEY, null) == null
-                        ? null
-                        : parse(NodeConfiguration.load(HostService.NODE.file()).ingress());
+        final List<HostAddress> stored = storedNodes();
         if (hosts == null) {
             return stored == null ? parse(ownAddress()) : stored;
         }
@@ -259,7 +305,11 @@ public final class InitHostCommand extends HostCommand {
                 given.size() <= MAX_NODES && Set.copyOf(given).size() == given.size(),
                 "--hosts takes up to " + MAX_NODES + " different hosts");
         Checks.check(
-                given.equals(stored) || !HostFiles.hasFixedNodes(),
+                given.equals(stored)
+                        || !HostFiles.hasFixedNodes()
+                        || given.size() == 1
+                                && stored.size() == 1
+                                && stored.get(0).port() == SetUpCommand.NODE_PORT,
                 "this host already has a cluster with other hosts: omit --hosts, or use 'berth cluster resize'");
         if (given.size() % 2 == 0) {
             output.warn(

@@ -108,7 +108,7 @@ public final class JoinHostCommand extends HostCommand {
             NodeMoves.install(HostService.NODE.file(), cluster.replacement());
         }
         setup.start(cluster.domain(), false, cluster.frontEnd());
-        finish(roles, cluster);
+        finish(roles, cluster, () -> apply(JoinMessages.CHECK));
     }
 
     /** A host that is set up keeps its mode, because an operator may be changing the cluster's. */

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.catalog.TenantDocuments;
 import io.berth.client.AdminClient;
 import io.berth.config.IngressEndpoints;
+import io.berth.control.AnyNode;
 import io.berth.control.ControlException;
 import io.berth.json.Json;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.Membership;
+import io.berth.registry.access.AccessClient;
+import io.berth.registry.access.FrontEndState;
 import io.berth.registry.join.JoinMessages.Admission;
 import io.berth.registry.join.JoinMessages.Application;
 import io.berth.registry.join.JoinMessages.Founding;
@@ -19,9 +22,11 @@ import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
 import io.berth.wire.NameText;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -134,7 +139,8 @@ final class Admissions {
             throws ControlException {
         final KeyPlan keys = new KeyPlan(list);
         for (final Applicant host : founding.hosts()) {
-            (host.has(HostRole.NODE) ? keys.reclaim(host) : keys).admit(host, false);
+            (host.has(HostRole.NODE) ? keys.reclaim(host) : keys)
+                    .admit(host, !host.replaces().isEmpty());
         }
         return keys;
     }
@@ -299,11 +305,29 @@ final class Admissions {
                 missing,
                 PemFile.format(node.masterKey().get().authority()),
                 domain,
-                host.has(HostRole.FRONT_END) ? host.address() : keys.frontEnd(),
+                host.has(HostRole.FRONT_END) ? host.address() : keys.frontEnd(connectedFrontEnds()),
                 "",
                 "",
                 links.modeName(),
                 links.except().toString());
+    }
+
+    /** Returns the names of their keys, or none if no leader tells. */
+    private Set<String> connectedFrontEnds() {
+        try {
+            return !node.hasState()
+                    ? Set.of()
+                    : new AccessClient(
+                                    new AnyNode(
+                                            node.configuration().ingress(),
+                                            node.context().access()::identity))
+                            .await(Duration.ZERO, all -> true).stream()
+                                    .filter(FrontEndState::connected)
+                                    .map(FrontEndState::name)
+                                    .collect(Collectors.toSet());
+        } catch (final IOException unknown) {
+            return Set.of();
+        }
     }
 
     private Admission withSecrets(

@@ -6,7 +6,9 @@ import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
 import io.berth.wire.KeyOrder;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The changes that authorise a host's keys and revoke those of the host that it replaces. */
@@ -46,7 +48,11 @@ final class KeyPlan {
             }
         }
         for (final String name : retired) {
-            revoke(name);
+            // The operator of a server that has moved keeps its key.
+            final Grant old = list.current(name);
+            if (old != null && !host.keys().containsValue(old.key().toString())) {
+                revoke(name);
+            }
         }
         return this;
     }
@@ -91,12 +97,16 @@ final class KeyPlan {
         return list;
     }
 
-    /** Returns the host of the front end that has joined last, or an empty string. */
-    String frontEnd() {
+    /**
+     * Returns the host of the front end that has joined last, preferably among those with these
+     * names, or an empty string.
+     */
+    String frontEnd(final Set<String> connected) {
         return list.grants().stream()
                 .filter(
                         grant ->
                                 !grant.isWithdrawn() && grant.tenants().contains(Grant.ALL_TENANTS))
+                .sorted(Comparator.comparing(grant -> connected.contains(grant.name())))
                 .flatMap(grant -> HostRole.FRONT_END.hostOf(grant.name()).stream())
                 .reduce("", (earlier, later) -> later);
     }

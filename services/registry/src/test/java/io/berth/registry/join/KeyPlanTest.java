@@ -12,6 +12,7 @@ import io.berth.wire.Grant;
 import io.berth.wire.KeyOrder;
 import io.berth.wire.NameText;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,13 +39,22 @@ class KeyPlanTest {
                     repeat.result().grants().stream()
                             .filter(grant -> !grant.isWithdrawn())
                             .toList());
-            assertEquals(address, repeat.frontEnd());
+            assertEquals(address, repeat.frontEnd(Set.of()));
         }
         final KeyPlan end = new KeyPlan(list);
         assertTrue(
                 assertThrows(ControlException.class, () -> end.admit(first, false))
                         .getMessage()
                         .contains("was revoked"));
+    }
+
+    @Test
+    void shouldPreferAConnectedFrontEndToTheOneThatJoinedLast() throws ControlException {
+        final KeyPlan plan =
+                new KeyPlan(founded()).admit(host("10.0.0.2", "", HostRole.FRONT_END), false);
+
+        assertEquals("10.0.0.2", plan.frontEnd(Set.of()));
+        assertEquals("10.0.0.1", plan.frontEnd(Set.of("front-end-10.0.0.1")));
     }
 
     @Test
