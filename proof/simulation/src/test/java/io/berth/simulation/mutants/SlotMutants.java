@@ -26,7 +26,7 @@ final class SlotMutants {
                             "2",
                             "Invocations",
                             "cell.set(ClusterTable.TOKEN_COUNTER, counter);",
-                            "if ((counter & 15) != 0) { cell.set(ClusterTable.TOKEN_COUNTER, "
+                            "if ((counter % 15) != 0) { cell.set(ClusterTable.TOKEN_COUNTER, "
                                     + "counter); }",
                             "two different placements have the same token",
                             scenario("payloads that race with the expiry of their placements")),
