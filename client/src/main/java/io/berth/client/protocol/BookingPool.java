@@ -171,6 +171,9 @@ final class BookingPool {
 
         long noSuccessorBeforeNs = Long.MIN_VALUE;
 
+        /** Until then, the slots that calls have left on a silent worker may cause rejections. */
+        long patientUntilNs = Long.MIN_VALUE;
+
         /** The moving average of the durations of runs under a backlog. */
         long meanRunNs;
 

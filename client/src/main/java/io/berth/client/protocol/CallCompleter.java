@@ -130,7 +130,7 @@ final class CallCompleter {
                         && rejection.limitAllowed == 0
                         && core.session.expectsWorkers(nowNs)
                         && core.settings.maxAttempts() > 1;
-        if ((awaitsWorkers || nowNs < call.patientUntilNs) && !call.cancelRequested) {
+        if ((awaitsWorkers || core.mayOutlastStall(nowNs, call)) && !call.cancelRequested) {
             final long readyNs = nowNs + core.jitter.around(WORKERS_PAUSE_NS);
             if (readyNs < call.beginByNs) {
                 call.outcome.attempts--;

@@ -78,6 +78,18 @@ final class ClientCore {
                 > settings.maxQueuedCalls() + (session.knowsAdvice() ? slots.free() : 0);
     }
 
+    /**
+     * Whether the call's rejection may end with a worker's stall, and should be repeated (rule 75).
+     */
+    boolean mayOutlastStall(final long nowNs, final Call call) {
+        final Rejection rejection = call.outcome.rejection;
+        final BookingPool.Line line = bookings.find(call.functionId);
+        return (nowNs < call.patientUntilNs || line != null && nowNs < line.patientUntilNs)
+                && (rejection.retryAfterNs > 0
+                        || rejection.reason == EndReason.NO_LABELLED_WORKER
+                        || rejection.reason == EndReason.NO_SERVER);
+    }
+
     /** Records the invocation id that the cluster assigned to the call, and reports a new one. */
     void named(final Call call, final long invocationId) {
         if (call.outcome.invocationId != invocationId) {

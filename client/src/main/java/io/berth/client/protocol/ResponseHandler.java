@@ -95,6 +95,7 @@ final class ResponseHandler {
         // 23).
         slot.payloadLeft = false;
         slot.runsSent = 0;
+        slot.runAtNs = Alarm.NEVER;
         sender.onPlaced(slot);
         slot.placement.set(offered, endpoint, name);
         slot.enter(Phase.PLACED);
@@ -232,8 +233,8 @@ final class ResponseHandler {
             return;
         }
         final boolean retriable =
-                (retryAfterNs > 0 || nowNs < call.patientUntilNs)
-                        && reason != RejectReason.CANCELLED;
+                retryAfterNs > 0 && reason != RejectReason.CANCELLED
+                        || core.mayOutlastStall(nowNs, call);
         if (mayRun) {
             completer.end(nowNs, call, ClientEnd.UNKNOWN, EndReason.of(reason));
         } else if (!retriable || !completer.retryRejected(nowNs, call)) {

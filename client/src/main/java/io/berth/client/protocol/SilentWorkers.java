@@ -72,7 +72,11 @@ final class SilentWorkers {
         call.movedNs = nowNs;
         call.outcome.problem = "";
         KeyedCalls.moveOn(call);
-        booked.putBack(nowNs, core.bookings.lineOf(nowNs, call), call);
+        final BookingPool.Line line = core.bookings.lineOf(nowNs, call);
+        if (line != null) {
+            line.patientUntilNs = Math.max(line.patientUntilNs, call.patientUntilNs);
+        }
+        booked.putBack(nowNs, line, call);
         return true;
     }
 

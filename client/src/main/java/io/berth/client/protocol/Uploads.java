@@ -79,10 +79,11 @@ final class Uploads {
         }
     }
 
-    void onCredit(final CreditDecoder credit) {
+    void onCredit(final long nowNs, final CreditDecoder credit) {
         for (int i = 0; i < underWay.size(); i++) {
             final Upload upload = underWay.get(i);
             if (upload.isWanted && upload.id == credit.transferId()) {
+                upload.slot.load.presence.onHeard(nowNs);
                 upload.window.onCredit(credit);
                 wakeNs = Long.MIN_VALUE;
             }

@@ -67,7 +67,7 @@ final class WorkerInbox {
             case PayloadWantedDecoder.TEMPLATE_ID ->
                     onWanted(nowNs, wanted.wrapAndApplyHeader(buffer, offset, header));
             case CreditDecoder.TEMPLATE_ID ->
-                    core.uploads.onCredit(credit.wrapAndApplyHeader(buffer, offset, header));
+                    core.uploads.onCredit(nowNs, credit.wrapAndApplyHeader(buffer, offset, header));
             case PongDecoder.TEMPLATE_ID ->
                     onPong(nowNs, pong.wrapAndApplyHeader(buffer, offset, header).workerId());
             case RunStatusDecoder.TEMPLATE_ID ->

@@ -110,10 +110,37 @@ class SilentWorkersTest {
     }
 
     @Test
-    void shouldOutlastAStallIfTheSlotThatItHasLeftFillsTheLimit() {
+    void shouldNotSpinWhileARunUnderANewerPlacementIsWithheld() {
+        world.book();
+        world.pass(800);
+        world.workerId = 4;
+        world.invoke("b");
+        world.invoke("c");
+        world.placed(2, 1, 101);
+        world.workerId = 3;
+        world.placed(2, 1, 102);
+
+        world.pass(400);
+
+        assertTrue(world.protocol.nextWakeNs() > world.now);
+    }
+
+    @Test
+    void shouldNotRepeatARequestThatWillAlwaysBeRejected() {
         callAfterAPause();
         world.pass(500);
-        for (int ms = 0; ms < 5_500; ms += 10) {
+
+        world.rejected(2, 1, 0, RejectReason.FUNCTION_DISABLED);
+
+        world.assertEnd(ClientEnd.NOT_RUN, EndReason.FUNCTION_DISABLED);
+    }
+
+    @Test
+    void shouldLetAllCallsOutlastAStallIfTheSlotThatOneHasLeftFillsTheLimit() {
+        callAfterAPause();
+        world.pass(500);
+        world.invoke("c");
+        for (int ms = 0; ms < 5_000; ms += 10) {
             for (final String request : sent("invoke")) {
                 final String[] id = request.split("[ /]");
                 world.rejected(
