@@ -32,7 +32,15 @@ public final class DatedClock implements ClusterClock {
 
     @Override
     public long time() {
-        final long nowNs = steady.time();
+        return steady.time() + aheadNs;
+    }
+
+    /**
+     * Returns the steady time of the duty cycle with this timestamp. A step applies only from the
+     * next cycle on.
+     */
+    public long endCycle(final long timestamp) {
+        final long nowNs = convertToNanos(timestamp);
         if (nowNs >= nextCheckNs) {
             final long foundNs = systemAheadNs.getAsLong();
             // A pause between the readings of the two clocks looks like a step.
@@ -42,7 +50,7 @@ public final class DatedClock implements ClusterClock {
             aheadNs = hasStepped ? foundNs : aheadNs;
             nextCheckNs = nowNs + (hasStepped ? STEP_INTERVAL_NS : CHECK_INTERVAL_NS);
         }
-        return nowNs + aheadNs;
+        return nowNs;
     }
 
     @Override

@@ -304,15 +304,14 @@ public class GroupContext extends MemberContext {
         } else {
             log.accept(SessionAuthenticator.REPLACED_WARNING);
         }
+        final DatedClock clock =
+                new DatedClock(
+                        new PatientClock(
+                                new NodeClock(), configuration.failover(), patience::onCycle),
+                        ProcessClock.INSTANCE::systemAheadNs);
         return consensus
-                .clusterClock(
-                        new DatedClock(
-                                new PatientClock(
-                                        new NodeClock(),
-                                        configuration.failover(),
-                                        patience::onCycle),
-                                ProcessClock.INSTANCE::systemAheadNs))
-                .clusterTimeConsumerSupplier(ignored -> this::afterCycle)
+                .clusterClock(clock)
+                .clusterTimeConsumerSupplier(ignored -> time -> afterCycle(clock.endCycle(time)))
                 .random(
                         patience.nominations(
                                 candidacy.nominations(

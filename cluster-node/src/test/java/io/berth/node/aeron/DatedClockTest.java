@@ -23,31 +23,31 @@ class DatedClockTest {
     @ParameterizedTest
     @ValueSource(longs = {30, -30})
     void shouldDateEntriesByTheSystemClockAndKeepTimeoutsSteady(final long days) {
-        assertEquals(steadyNs, clock.time());
+        assertEquals(steadyNs, cycle());
 
         aheadNs = days * DAY;
         steadyNs += SECOND;
 
-        assertEquals(steadyNs + days * DAY, clock.time());
-        assertEquals(steadyNs, clock.convertToNanos(clock.time()));
+        assertEquals(steadyNs + days * DAY, cycle());
+        assertEquals(steadyNs, clock.endCycle(clock.time()));
     }
 
     @Test
     void shouldIgnoreASmallCorrection() {
         aheadNs = SECOND / 4;
-        assertEquals(steadyNs, clock.time());
+        assertEquals(steadyNs, cycle());
     }
 
     @Test
     void shouldFollowOneStepAMinute() {
         aheadNs = DAY;
-        clock.time();
+        cycle();
         aheadNs = 0;
 
         steadyNs += 59 * SECOND;
-        assertEquals(steadyNs + DAY, clock.time());
+        assertEquals(steadyNs + DAY, cycle());
         steadyNs += SECOND;
-        assertEquals(steadyNs, clock.time());
+        assertEquals(steadyNs, cycle());
     }
 
     @Test
@@ -57,11 +57,17 @@ class DatedClockTest {
         timers.scheduleTimerForCorrelationId(7, steadyNs + SECOND / 2);
         aheadNs = -DAY;
 
-        timers.poll(clock.time());
+        timers.poll(cycle());
         assertEquals(List.of(), fired);
         steadyNs += SECOND;
-        timers.poll(clock.time());
+        timers.poll(cycle());
 
         assertEquals(List.of(7L), fired);
+    }
+
+    /** Runs a duty cycle, and returns the next one's timestamp. */
+    private long cycle() {
+        assertEquals(steadyNs, clock.endCycle(clock.time()));
+        return clock.time();
     }
 }
