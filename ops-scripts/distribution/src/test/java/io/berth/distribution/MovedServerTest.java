@@ -45,12 +45,19 @@ class MovedServerTest {
                     "no longer has the address 10.0.0.1: name its new one with --hosts");
             // This attempt fails after it has changed the node's settings, but before the others.
             server.run(1, INIT + " --hosts 10.0.0.9 --labels '#'");
+            // This one changes all settings to another address, and then fails at the front end's
+            // port.
+            server.run(
+                    "ip address add 10.0.0.8/32 dev eth0; /usr/bin/python3 -m http.server 9000 >/dev/null 2>&1 & echo $! >holder");
+            server.run(1, INIT + " --hosts 10.0.0.8 --wait 1s");
+            server.run(
+                    "kill $(cat holder); grep -q 10.0.0.8:9000 /etc/berth/front-end.properties; ip address delete 10.0.0.8/32 dev eth0");
             assertFinds(
                     server.run(INIT + " --hosts 10.0.0.9"),
                     "has moved from 10.0.0.1 to 10.0.0.9",
                     "API is at https://10.0.0.9:9000");
 
-            server.run(1, "grep -rF 10.0.0.1 /etc/berth .config/berth/cells");
+            server.run(1, "grep -rF -e 10.0.0.1 -e 10.0.0.8 /etc/berth .config/berth/cells");
             assertFinds(
                     server.run("berth keys list"),
                     "worker-10.0.0.1 .* withdrawn",

@@ -30,6 +30,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -87,18 +88,18 @@ final class HostFiles {
                 : Optional.empty();
     }
 
-    /** Returns the address that a single server is leaving, until its keys have been revoked. */
-    static Optional<String> formerAddress() throws IOException {
-        return Files.exists(MOVED_FROM)
-                ? Optional.of(Files.readString(MOVED_FROM).strip())
-                : Optional.empty();
+    /**
+     * Returns the addresses that a single server has left since its last complete move, oldest
+     * first.
+     */
+    static List<String> formerAddresses() throws IOException {
+        return Files.exists(MOVED_FROM) ? Files.readAllLines(MOVED_FROM) : List.of();
     }
 
-    /** Records the start of a move, unless an earlier one is unfinished. */
     static void beginMove(final String former) throws IOException {
-        if (formerAddress().isEmpty()) {
-            DurableFiles.write(MOVED_FROM, (former + '\n').getBytes(UTF_8));
-        }
+        final List<String> all =
+                Stream.concat(formerAddresses().stream(), Stream.of(former)).distinct().toList();
+        DurableFiles.write(MOVED_FROM, (String.join("\n", all) + '\n').getBytes(UTF_8));
     }
 
     static void endMove() throws IOException {

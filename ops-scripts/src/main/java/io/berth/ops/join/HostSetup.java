@@ -20,6 +20,7 @@ import io.berth.wire.Identity;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +81,7 @@ final class HostSetup {
             HostFiles.writeAuthority(ServiceUser.SETTINGS, authority, links);
         }
         if (roles.contains(HostRole.NODE)
-                && (!HostFiles.hasFixedNodes() || HostFiles.formerAddress().isPresent())) {
+                && (!HostFiles.hasFixedNodes() || !HostFiles.formerAddresses().isEmpty())) {
             // Nobody gets this key. It closes a new cluster until its hosts' keys are authorised.
             final String firstKey =
                     HostService.NODE.stored(
@@ -252,16 +253,17 @@ final class HostSetup {
      */
     private String moved(final HostService service, final String key, final String usual)
             throws IOException {
-        final String former =
-                HostFiles.formerAddress()
-                        .orElse(
-                                before.getOrDefault(HostService.NODE, Map.of())
-                                        .getOrDefault(HttpAddress.KEY, address)
-                                        .replaceFirst(":\\d+$", ""));
+        final List<String> formers = new ArrayList<>(HostFiles.formerAddresses());
+        formers.add(
+                before.getOrDefault(HostService.NODE, Map.of())
+                        .getOrDefault(HttpAddress.KEY, address)
+                        .replaceFirst(":\\d+$", ""));
         final String stored = service.stored(key, usual);
-        final boolean hasMoved =
-                !HostService.NODE.stored(HttpAddress.KEY, "").startsWith(former + ':');
-        return hasMoved && stored.equals(usual.replace(address, former)) ? usual : stored;
+        formers.removeIf(
+                former -> HostService.NODE.stored(HttpAddress.KEY, "").startsWith(former + ':'));
+        return formers.stream().anyMatch(former -> stored.equals(usual.replace(address, former)))
+                ? usual
+                : stored;
     }
 
     static String urlOf(final String host) {

@@ -135,6 +135,15 @@ public final class InitHostCommand extends HostCommand {
         }
         finish(roles, cluster, () -> cluster);
 
+        printTokens(nodes, self, fingerprint, cluster, register);
+    }
+
+    private void printTokens(
+            final List<HostAddress> nodes,
+            final HostAddress self,
+            final byte[] fingerprint,
+            final Admission cluster,
+            final Function<List<StoredToken>, Admission> register) {
         // Until there is a leader, only this node knows the tokens, so it comes first.
         final String ingress =
                 HostAddress.join(
@@ -165,7 +174,7 @@ public final class InitHostCommand extends HostCommand {
             final List<HostAddress> nodes, final Set<HostRole> roles) throws IOException {
         final List<HostAddress> stored = storedNodes();
         final boolean moves = HostFiles.hasFixedNodes() && !nodes.equals(stored);
-        if (!moves && HostFiles.formerAddress().isEmpty()) {
+        if (!moves && HostFiles.formerAddresses().isEmpty()) {
             return "";
         }
         final List<HostService> services = new ArrayList<>(List.of(HostService.values()));
@@ -184,7 +193,7 @@ public final class InitHostCommand extends HostCommand {
                 Files.deleteIfExists(HostFiles.keyOf(service.role));
             }
         }
-        return HostFiles.formerAddress().orElseThrow();
+        return HostFiles.formerAddresses().get(0);
     }
 
     private static List<HostAddress> storedNodes() {
