@@ -73,12 +73,14 @@ class ContainerImageTest {
         inside(DEPLOY);
         assertFinds(inside(INVOKE), ISOLATED);
         step("stop").ok();
-        assertFinds(log(), "The cluster is ready", "(?s)worker.*: ends: stopped.*node 0: stopped");
+        assertFinds(log(), "The cluster is ready");
 
         step("start", "init").ok();
         awaitInLog("node 0: ready");
 
         assertFinds(inside(INVOKE), ISOLATED);
+        step("stop").ok();
+        assertFinds(log(), "(?s)worker.*: ends: stopped.*node 0: stopped");
         assertFalse(log().contains("berth-token"), ContainerImageTest::log);
     }
 
