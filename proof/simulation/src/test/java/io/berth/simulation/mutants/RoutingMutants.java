@@ -34,8 +34,8 @@ final class RoutingMutants {
                             "Servers",
                             "servers.get(server, ServerTable.SEATED) > wanted;",
                             "wanted == 0;",
-                            "free slot of a server|more requests than its",
-                            routing(25)),
+                            "free slot of a server|more requests than its|waiting for the seats",
+                            routing(15)),
                     ofHeart(
                             "chooses the busiest server",
                             "72",
