@@ -27,7 +27,7 @@ final class BookedRuns {
     /** How much newer a booked call may be than a call it overtakes that awaits a request slot. */
     static final long OVERTAKEN_NS = 5_000_000L;
 
-    /** A worker in presence with the leader ends an idle booking at most this late. */
+    /** A worker in contact with the leader ends an idle booking at most this late. */
     private static final long OVERDUE_NS = 500_000_000L;
 
     private static final long UNACCEPTED_NS = 2_000_000_000L;

@@ -69,9 +69,7 @@ final class Call {
     /** When the call has last left a silent worker. */
     long movedNs;
 
-    /**
-     * Until then no rejection ends the call, because the slot that it has left may be the cause.
-     */
+    /** Until then, the call is retried if it lacks capacity, which the slot it left may hold. */
     long patientUntilNs;
 
     boolean resolvedAgain;

@@ -120,8 +120,8 @@ final class CallCompleter {
 
     /**
      * Retries a rejected call like {@link #retry}. After a restart of all nodes, a client may
-     * return before any worker does. A rejection for that reason costs the call no attempt, nor
-     * does one after it has left a silent worker.
+     * return before any worker does. A rejection for that reason costs the call no attempt. Neither
+     * does one that a worker's stall may have caused.
      */
     boolean retryRejected(final long nowNs, final Call call) {
         final Rejection rejection = call.outcome.rejection;

@@ -39,7 +39,7 @@ public final class BackupKeeper implements AutoCloseable {
     private final Consumer<String> log;
     private final BackgroundThread thread;
 
-    // Owned by the keeper's thread. Times are in seconds, and the two deadlines are steady.
+    // Owned by the keeper's thread. Times are in seconds; the deadlines are monotonic.
     private long snapshotCount = -1;
     private long snapshotS;
     private long askFromS;
