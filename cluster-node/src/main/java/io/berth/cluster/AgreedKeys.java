@@ -5,6 +5,7 @@ import io.berth.schemas.protocol.KeyRole;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.NodeKeysEncoder;
 import io.berth.wire.Grant;
+import io.berth.wire.Identity;
 import io.berth.wire.KeyFile;
 import io.berth.wire.PublicKey;
 import java.util.HashMap;
@@ -25,8 +26,13 @@ final class AgreedKeys {
     private final EgressPublisher publisher;
     private final Long2ObjectHashMap<KeyFile.Entry> bySession = new Long2ObjectHashMap<>();
 
+    /** The worker of each session, and the key of this node when they agreed. */
+    private final Long2ObjectHashMap<Pair> pairs = new Long2ObjectHashMap<>();
+
     /** Each worker's latest key, for resending a placement while the worker has no session. */
     private final Map<String, KeyFile.Entry> lastByName = new HashMap<>();
+
+    private record Pair(Grant worker, PublicKey own) {}
 
     AgreedKeys(final AccessView view, final StateMachine heart, final EgressPublisher publisher) {
         this.view = view;
@@ -36,7 +42,9 @@ final class AgreedKeys {
 
     void onSessionOpen(final long sessionId, final Grant worker) {
         try {
-            final KeyFile.Entry key = view.identityToAgree().agree(worker.key(), worker.name());
+            final Identity own = view.identityToAgree();
+            final KeyFile.Entry key = own.agree(worker.key(), worker.name());
+            pairs.put(sessionId, new Pair(worker, own.publicKey()));
             bySession.put(sessionId, key);
             lastByName.put(worker.name(), key);
         } catch (final IllegalArgumentException ignored) {
@@ -45,6 +53,7 @@ final class AgreedKeys {
     }
 
     void onSessionClose(final long sessionId) {
+        pairs.remove(sessionId);
         final KeyFile.Entry key = bySession.remove(sessionId);
         if (key != null && view.list().current(key.workerName()) == null) {
             lastByName.remove(key.workerName());
@@ -69,17 +78,31 @@ final class AgreedKeys {
 
     /** Sends the nodes' keys to all workers, so that they know a future leader's key in advance. */
     void tellAll() {
-        bySession.keySet().forEach(this::tell);
+        if (pairs.isEmpty()) {
+            return;
+        }
+        final PublicKey own = view.identityToAgree().publicKey();
+        for (final long sessionId : List.copyOf(pairs.keySet())) {
+            final Pair pair = pairs.get(sessionId);
+            // A rotation has replaced this node's key, and the worker is about to drop the former.
+            if (!pair.own.equals(own)) {
+                onSessionOpen(sessionId, pair.worker);
+            }
+            tell(sessionId, own);
+        }
     }
 
     /** Sends a worker the nodes' public keys, including this node's even if not yet enrolled. */
     void tell(final long sessionId) {
-        if (!has(sessionId)) {
-            return;
+        if (has(sessionId)) {
+            tell(sessionId, view.identityToAgree().publicKey());
         }
+    }
+
+    private void tell(final long sessionId, final PublicKey own) {
         final List<PublicKey> nodes =
                 Stream.concat(
-                                Stream.of(view.identityToAgree().publicKey()),
+                                Stream.of(own),
                                 view.list().grants().stream()
                                         .filter(grant -> grant.role() == KeyRole.NODE)
                                         .map(Grant::key))

@@ -1,5 +1,6 @@
 package io.berth.node;
 
+import io.berth.metrics.Samples;
 import io.berth.node.control.ControlServer;
 import io.berth.node.group.GroupContext;
 import io.berth.node.member.NodeConfiguration;
@@ -18,6 +19,9 @@ public interface NodeExtension extends AutoCloseable {
 
     /** Is called once the node runs, possibly before there is a leader. */
     void serve(GroupContext context, ControlServer control);
+
+    /** Adds its metrics to those of the node. Any thread may call this. */
+    default void collect(final Samples samples) {}
 
     @Override
     void close();

@@ -35,16 +35,16 @@ import io.berth.node.member.NodeConfiguration;
 import io.berth.node.repair.ExternalState;
 import io.berth.node.storage.CodeKeeper;
 import io.berth.repeat.AttemptQuery;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /** A node of the placement cluster, with its control routes and metrics. */
 final class PlacementMember implements GroupMember {
     private final NodeConfiguration configuration;
     private final NodeMonitor monitor;
-    private final List<NodeExtension> extensions = new ArrayList<>();
+    private final List<NodeExtension> extensions = new CopyOnWriteArrayList<>();
     private final Consumer<PlacementContext> customiser;
 
     PlacementMember(
@@ -138,5 +138,6 @@ final class PlacementMember implements GroupMember {
     @Override
     public void collect(final Samples samples) {
         monitor.collect(samples);
+        extensions.forEach(extension -> extension.collect(samples));
     }
 }

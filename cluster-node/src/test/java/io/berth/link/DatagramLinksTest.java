@@ -17,11 +17,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.authority.Issuer;
+import io.berth.authority.RotationPhase;
 import io.berth.config.AddressList;
 import io.berth.config.KnownNodes;
 import io.berth.link.LinkRig.End;
 import io.berth.link.LinkedSender.Outcome;
 import io.berth.testing.TcpRelay;
+import io.berth.tls.CertificateMarks;
 import io.berth.tls.IssuedCertificate;
 import io.berth.tls.LinkSettings;
 import io.berth.tls.ServerRole;
@@ -75,6 +78,7 @@ class DatagramLinksTest {
                 new InetSocketAddress(LOOPBACK, ingress.getPort() + 4);
         private final List<Integer> atIngress = new ArrayList<>();
         private final List<Integer> atArchive = new ArrayList<>();
+        private volatile IssuedCertificate own = OF_NODE;
         private DatagramLinks links;
         private LinkedPort ingressPort;
         private LinkedPort archivePort;
@@ -92,7 +96,7 @@ class DatagramLinksTest {
                                     new DatagramLinks.Node(
                                             endpoints().get(0),
                                             () -> lists,
-                                            () -> OF_NODE,
+                                            () -> own,
                                             true,
                                             MAX_PEERS,
                                             visitor ->
@@ -259,6 +263,32 @@ class DatagramLinksTest {
         settle(rightful);
 
         assertEquals(List.of(5), node.atArchive);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCloseTheLinkOfAReplacedNodeOrOfTheFormerAuthority(final boolean isRotated)
+            throws IOException {
+        node.start(STRICT);
+        final String holder = CertificateMarks.idOf("a replaced node's key");
+        final IssuedCertificate former =
+                Issuer.forNode(MASTER, new CertificateMarks(holder, false, Set.of()), DAY);
+        final Link replaced = introduced(LinkTls.betweenNodes(() -> former), ++lastId).link;
+        final End caller = caller();
+        node.own =
+                isRotated
+                        ? Issuer.forNode(
+                                MASTER.advance(RotationPhase.CA_ANNOUNCED)
+                                        .advance(RotationPhase.CA_SWITCHED)
+                                        .advance(RotationPhase.STEADY),
+                                DAY)
+                        : Issuer.forNode(
+                                MASTER, new CertificateMarks("", false, Set.of(holder)), DAY);
+        rig.pass(Duration.ofSeconds(2));
+        rig.await("the close", () -> !replaced.isOpen());
+
+        settle(caller);
+        assertTrue(caller.link.isOpen());
     }
 
     @Test

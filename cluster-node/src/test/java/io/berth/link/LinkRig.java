@@ -3,6 +3,7 @@ package io.berth.link;
 import io.berth.authority.Issuer;
 import io.berth.authority.MasterKey;
 import io.berth.testing.Eventually;
+import io.berth.tls.CertificateMarks;
 import io.berth.tls.ClusterTls;
 import io.berth.tls.IssuedCertificate;
 import io.berth.tls.ServerRole;
@@ -118,7 +119,13 @@ final class LinkRig implements AutoCloseable {
             final KeyPair pair = IssuedCertificate.newKeyPair();
             return new IssuedCertificate(
                     pair.getPrivate(),
-                    Issuer.issue(master, role, pair.getPublic(), List.of(names), life),
+                    Issuer.issue(
+                            master,
+                            role,
+                            pair.getPublic(),
+                            List.of(names),
+                            CertificateMarks.NONE,
+                            life),
                     master.authority());
         } catch (final IOException failure) {
             throw new UncheckedIOException(failure);

@@ -106,19 +106,13 @@ public final class Identity {
     private void write(final Path file) throws IOException {
         final Path directory = file.toAbsolutePath().getParent();
         PrivateFiles.createDirectory(directory, "rwxr-xr-x");
-        final byte[] pair =
-                ByteBuffer.allocate(SEED_LENGTH + PublicKey.LENGTH)
-                        .put(seed)
-                        .put(publicKey.bytes())
-                        .array();
+
         // A temporary file is private to its owner, and hides the key until it is complete.
         final Path written = Files.createTempFile(directory, "key", ".new");
         try {
             Files.write(
                     written,
-                    List.of(
-                            "# Keep this file secret. Its public key: " + publicKey,
-                            KeyText.format(KeyText.PRIVATE, pair)),
+                    lines(),
                     StandardOpenOption.SYNC,
                     // Root may be writing in a directory of the service's user.
                     LinkOption.NOFOLLOW_LINKS);
@@ -127,6 +121,22 @@ public final class Identity {
         } finally {
             Files.deleteIfExists(written);
         }
+    }
+
+    /** Puts this key into an existing file, which keeps its owner and mode. */
+    public void replace(final Path file) throws IOException {
+        DurableFiles.write(file, lines());
+    }
+
+    private List<String> lines() {
+        final byte[] pair =
+                ByteBuffer.allocate(SEED_LENGTH + PublicKey.LENGTH)
+                        .put(seed)
+                        .put(publicKey.bytes())
+                        .array();
+        return List.of(
+                "# Keep this file secret. Its public key: " + publicKey,
+                KeyText.format(KeyText.PRIVATE, pair));
     }
 
     private static IllegalArgumentException problem(final Path file, final Exception cause) {

@@ -23,14 +23,21 @@ public final class KeyFinder {
      * @throws IllegalArgumentException if the key file cannot be used.
      */
     public static Identity find(final String ingress) {
+        final Path file = fileFor(ingress);
+        return file == null ? null : Identity.load(file);
+    }
+
+    /** Returns the file that {@link #find} reads, or null. */
+    public static Path fileFor(final String ingress) {
         Path file = UserFiles.path(System.getProperty("berth.key", System.getenv("BERTH_KEY")));
+
         if (file == null) {
             file = firstOwnKey(localLinks(ingress));
         }
         if (file == null && Files.exists(usersFile())) {
             file = usersFile();
         }
-        return file == null ? null : Identity.load(file);
+        return file;
     }
 
     /** Returns the user's default key file, {@code ~/.config/berth/key}. */

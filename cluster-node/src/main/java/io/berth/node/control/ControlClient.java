@@ -9,10 +9,12 @@ import io.berth.node.member.RestartMode;
 import io.berth.node.storage.BackupDirectory;
 import io.berth.node.storage.BackupManifest;
 import io.berth.node.storage.NodeLog;
+import io.berth.node.storage.SnapshotBackup;
 import io.berth.placement.view.ClusterOverview;
 import io.berth.placement.view.CpuFigures;
 import io.berth.placement.view.FleetNeed;
 import io.berth.wire.Identity;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -123,15 +125,25 @@ public final class ControlClient implements NodeControl {
 
     @Override
     public BackupManifest backup(final Path directory) throws IOException {
-        try (BackupDirectory target = new BackupDirectory(directory);
-                ZipInputStream zip =
-                        new ZipInputStream(
-                                channel.open("/backup", null, WORK_MS),
-                                StandardCharsets.ISO_8859_1)) {
-            for (ZipEntry file = zip.getNextEntry(); file != null; file = zip.getNextEntry()) {
-                target.put(file.getName(), zip::transferTo);
-            }
+        try (BackupDirectory target = new BackupDirectory(directory)) {
+            backup(target);
             return target.complete();
+        }
+    }
+
+    /** Passes the files of the node's newest snapshot to a target, without checking them. */
+    public void backup(final SnapshotBackup.Target target) throws IOException {
+        String last = "";
+        try (ZipInputStream zip =
+                new ZipInputStream(
+                        channel.open("/backup", null, WORK_MS), StandardCharsets.ISO_8859_1)) {
+            for (ZipEntry file = zip.getNextEntry(); file != null; file = zip.getNextEntry()) {
+                last = file.getName();
+                target.put(last, zip::transferTo);
+            }
+        }
+        if (!last.equals(BackupManifest.FILE)) {
+            throw new EOFException("the backup is incomplete");
         }
     }
 

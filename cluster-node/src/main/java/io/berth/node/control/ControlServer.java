@@ -13,6 +13,7 @@ import io.berth.metrics.HttpServers;
 import io.berth.node.member.AccessSettings;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.NodeAccess;
+import io.berth.node.member.NodeCertificate;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.repair.MajoritySync;
 import io.berth.node.storage.CodeKeeper;
@@ -52,7 +53,7 @@ public final class ControlServer implements AutoCloseable {
     private volatile NodeAccess access;
     private volatile Runnable beforeLogin = () -> {};
     private AutoCloseable server;
-    private CertificateKeeper certificate;
+    private volatile CertificateKeeper certificate;
 
     /** Restarts the node; implemented by the process that hosts it. */
     public interface Restarts {
@@ -108,9 +109,20 @@ public final class ControlServer implements AutoCloseable {
     private AutoCloseable listen(final InetSocketAddress address, final Consumer<String> log)
             throws IOException {
         final AccessSettings settings = configuration.access();
+        final NodeCertificate source = new NodeCertificate(configuration, () -> access);
+        openRoute(
+                NodeCertificate.VERSION_PATH,
+                request ->
+                        request.answer(
+                                new Fields()
+                                        .with(
+                                                "version",
+                                                source.versionOf(
+                                                        certificate == null
+                                                                ? null
+                                                                : certificate.current()))));
         if (settings.tls().isOn()) {
-            certificate =
-                    new CertificateKeeper(settings.firstCertificate(), settings::issueOwn, log);
+            certificate = new CertificateKeeper(source.first(), source, log);
             return new TlsServer(
                     address, settings.tls().isRequired(), certificate::current, routes, threads);
         }

@@ -8,6 +8,7 @@ import io.berth.control.NodeListWatch;
 import io.berth.metrics.MetricsServer;
 import io.berth.node.control.ControlServer;
 import io.berth.node.member.Membership;
+import io.berth.node.member.NodeCertificate;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeLocks;
 import io.berth.node.member.NodeProfile;
@@ -106,13 +107,7 @@ public final class NodeLauncher {
         try {
             while (true) {
                 final Path file = settingsFile(args);
-                run =
-                        new Run(
-                                () ->
-                                        members.load(file, line -> {})
-                                                .configuration()
-                                                .access()
-                                                .firstCertificate());
+                run = new Run(() -> checkStart(members.load(file, line -> {}).configuration()));
                 final GroupMember member = members.load(file, line -> log(err, line));
                 if (ownsProcess) {
                     ClusterTls.useInProcess(member.configuration().access().tls());
@@ -152,6 +147,12 @@ public final class NodeLauncher {
         }
     }
 
+    private static void checkStart(final NodeConfiguration configuration) {
+        if (configuration.access().tls().isOn()) {
+            new NodeCertificate(configuration, () -> null).first();
+        }
+    }
+
     private int runNode(final GroupMember member) {
         final NodeConfiguration configuration = member.configuration();
         try (member;
@@ -160,11 +161,12 @@ public final class NodeLauncher {
                         MetricsServer.start(
                                 configuration.metrics(),
                                 member,
-                                configuration.access()::issueOwn,
+                                new NodeCertificate(configuration, () -> null),
                                 line -> log(err, line),
                                 NodeStartException::badEnvironment)) {
             StartChecks.sharedMemory(configuration);
             StartChecks.ports(configuration);
+            configuration.access().recoverMasterKey(configuration.nodeDir());
             process = name + ' ' + configuration.nodeId();
             final ProcessLog log = new ProcessLog(err, process);
             try (ControlServer control =

@@ -3,8 +3,8 @@ package io.berth.node.group;
 import io.berth.cluster.SessionLimits;
 import io.berth.link.DatagramLinks;
 import io.berth.link.MemberLists;
-import io.berth.node.member.AccessSettings;
 import io.berth.node.member.MemberEndpoints;
+import io.berth.node.member.NodeCertificate;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeStartException;
 import io.berth.tls.IssuedCertificate;
@@ -13,6 +13,7 @@ import io.berth.transport.SocketWaiter;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Opens the links of a node or an event store member. */
@@ -42,7 +43,7 @@ final class NodeLinks {
                                         Arrays.stream(member.endpoints())
                                                 .map(one -> one[1])
                                                 .toList()),
-                        new OwnCertificate(configuration.access()),
+                        new OwnCertificate(new NodeCertificate(configuration, ctx::access)),
                         ctx.hasClients(),
                         // The leader may admit more sessions than this node would.
                         SPARE_PEERS
@@ -78,18 +79,27 @@ final class NodeLinks {
 
     /** Is asked only on the thread of the handshakes, which can afford to issue a certificate. */
     private static final class OwnCertificate implements Supplier<IssuedCertificate> {
-        private final AccessSettings settings;
+        private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+        private final NodeCertificate source;
+        private long checkedNs;
         private IssuedCertificate current;
 
-        OwnCertificate(final AccessSettings settings) {
-            this.settings = settings;
+        OwnCertificate(final NodeCertificate source) {
+            this.source = source;
         }
 
         @Override
         public IssuedCertificate get() {
+            if (current != null && System.nanoTime() - checkedNs < FRESH_NS) {
+                return current;
+            }
+            checkedNs = System.nanoTime();
             try {
-                if (current == null || current.needsRenewal(Instant.now())) {
-                    current = settings.issueOwn();
+                if (current == null
+                        || current.needsRenewal(Instant.now())
+                        || source.isOutdated(current)) {
+                    current = source.next();
                 }
             } catch (final IOException failure) {
                 // The keeper of the control port's certificate logs a failed renewal.

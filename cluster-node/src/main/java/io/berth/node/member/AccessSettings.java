@@ -1,12 +1,10 @@
 package io.berth.node.member;
 
-import io.berth.authority.Issuer;
-import io.berth.authority.MasterKey;
 import io.berth.authority.MasterKeyFile;
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
+import io.berth.errors.Errors;
 import io.berth.schemas.protocol.KeyRole;
-import io.berth.tls.IssuedCertificate;
 import io.berth.tls.LinkSettings;
 import io.berth.tls.TlsSettings;
 import io.berth.wire.Grant;
@@ -104,30 +102,17 @@ public record AccessSettings(
         }
     }
 
-    /** Issues the certificate of this process. Call it only if TLS is on. */
-    public IssuedCertificate issueOwn() throws IOException {
-        final MasterKey master = new MasterKeyFile(masterKey).get();
-        try {
-            if (!master.authority().equals(tls.readAuthority())) {
-                throw new IOException(
-                        "%s is not the CA of %s: copy both files from another node's host"
-                                .formatted(tls.authority(), masterKey));
-            }
-        } catch (final ConfigurationException ex) {
-            throw new IOException(ex.getMessage(), ex);
-        }
-        return Issuer.forNode(master, certificateLife);
-    }
-
     /**
-     * Returns the certificate to start with, or null without TLS. Throws {@link
+     * Completes a change of the master key that a crash has interrupted. Throws {@link
      * NodeStartException}.
      */
-    public IssuedCertificate firstCertificate() {
+    public void recoverMasterKey(final Path nodeDir) {
         try {
-            return tls.isOn() ? issueOwn() : null;
+            new MasterKeyFile(masterKey).recover(nodeDir.resolve(MasterKeyFile.JOURNAL));
         } catch (final IOException ex) {
-            throw NodeStartException.badConfiguration(TlsSettings.KEY + ": " + ex.getMessage());
+            throw NodeStartException.badEnvironment(
+                    "cannot complete the change of %s (%s): let the node's user write it"
+                            .formatted(masterKey, Errors.reason(ex)));
         }
     }
 }

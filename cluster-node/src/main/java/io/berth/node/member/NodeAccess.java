@@ -40,6 +40,7 @@ public final class NodeAccess {
     private final CountDownLatch current = new CountDownLatch(1);
     private volatile AccessList lastKnown;
     private Identity identity;
+    private long identityMs;
 
     public NodeAccess(final NodeConfiguration configuration, final Consumer<String> log) {
         this.log = log;
@@ -66,15 +67,24 @@ public final class NodeAccess {
         return (kept == null ? view.list() : kept).isRequired();
     }
 
-    /** Returns this node's key pair, which is generated on first use. */
+    boolean hasIdentity() {
+        return Files.exists(nodeDir.resolve(KEY_FILE));
+    }
+
+    /** Returns this node's key pair, which is generated on first use. A rotation may replace it. */
     public synchronized Identity identity() {
-        if (identity == null) {
+        final long writtenMs = nodeDir.resolve(KEY_FILE).toFile().lastModified();
+        if (identity == null || writtenMs != 0 && writtenMs != identityMs) {
+            identityMs = writtenMs;
             try {
                 identity = Identity.loadOrMake(nodeDir.resolve(KEY_FILE));
             } catch (final IllegalArgumentException problem) {
                 log.accept(
-                        problem.getMessage() + "; this node uses a temporary key until it exits");
-                identity = Identity.generate();
+                        problem.getMessage()
+                                + (identity == null
+                                        ? "; this node uses a temporary key until it exits"
+                                        : "; this node keeps its previous key"));
+                identity = identity == null ? Identity.generate() : identity;
             }
         }
         return identity;

@@ -1,5 +1,6 @@
 package io.berth.authority;
 
+import io.berth.tls.CertificateMarks;
 import io.berth.tls.IssuedCertificate;
 import io.berth.tls.ServerRole;
 import io.berth.tls.WorkerNames;
@@ -13,10 +14,9 @@ import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
-import java.util.UUID;
-import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -41,14 +41,22 @@ public final class Issuer {
 
     private Issuer() {}
 
-    /** Returns a new key with the certificate of a node or an event store member. */
+    /** Returns a new key with a node's certificate that names no holder. */
     public static IssuedCertificate forNode(final MasterKey master, final Duration life)
+            throws IOException {
+        return forNode(master, CertificateMarks.NONE, life);
+    }
+
+    /** Returns a new key with the certificate of a node or an event store member. */
+    public static IssuedCertificate forNode(
+            final MasterKey master, final CertificateMarks marks, final Duration life)
             throws IOException {
         final KeyPair pair = IssuedCertificate.newKeyPair();
         return new IssuedCertificate(
                 pair.getPrivate(),
-                issue(master, ServerRole.NODE, pair.getPublic(), List.of(), life),
-                master.authority());
+                master.chainOf(
+                        issue(master, ServerRole.NODE, pair.getPublic(), List.of(), marks, life)),
+                master.trusted());
     }
 
     /**
@@ -59,18 +67,22 @@ public final class Issuer {
             final ServerRole role,
             final PublicKey key,
             final List<String> names,
+            final CertificateMarks marks,
             final Duration life)
             throws IOException {
-        // The extension cannot be empty, and scrapers check a name: this one no host can have.
-        final GeneralName[] alternatives =
-                Stream.concat(
-                                role != ServerRole.FRONT_END || names.isEmpty()
-                                        ? Stream.of(
-                                                new GeneralName(
-                                                        GeneralName.dNSName, "berth.invalid"))
-                                        : Stream.empty(),
-                                names.stream().map(name -> alternative(role, name)))
-                        .toArray(GeneralName[]::new);
+        final List<GeneralName> alternatives = new ArrayList<>();
+        if (role != ServerRole.FRONT_END || names.isEmpty()) {
+            // The extension cannot be empty, and scrapers check a name: this one no host can have.
+            alternatives.add(new GeneralName(GeneralName.dNSName, "berth.invalid"));
+        }
+        names.forEach(name -> alternatives.add(alternative(role, name)));
+        marks.uris()
+                .forEach(
+                        uri ->
+                                alternatives.add(
+                                        new GeneralName(
+                                                GeneralName.uniformResourceIdentifier, uri)));
+
         // A node also shows its certificate when it opens a link to another.
         final KeyPurposeId[] purposes =
                 role == ServerRole.NODE
@@ -94,7 +106,7 @@ public final class Issuer {
                             .addExtension(
                                     Extension.subjectAlternativeName,
                                     false,
-                                    new GeneralNames(alternatives))
+                                    new GeneralNames(alternatives.toArray(GeneralName[]::new)))
                             .addExtension(
                                     Extension.authorityKeyIdentifier,
                                     false,
@@ -115,15 +127,27 @@ public final class Issuer {
                 IPAddress.isValid(name) ? GeneralName.iPAddress : GeneralName.dNSName, name);
     }
 
-    static X509Certificate selfSigned(final KeyPair pair) throws IOException {
-        final X500Principal name = new X500Principal("CN=Berth cluster " + UUID.randomUUID());
+    /**
+     * Returns a CA's certificate, which the CA itself or its predecessor signs. All CAs of a
+     * cluster have one name, because the first allows only such certificates between itself and a
+     * server's.
+     */
+    static X509Certificate forAuthority(
+            final X500Principal name, final PublicKey key, final KeyPair signer)
+            throws IOException {
         try {
             return sign(
-                    begin(name, name, pair.getPublic(), AUTHORITY_LIFE)
-                            .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+                    begin(name, name, key, AUTHORITY_LIFE)
                             .addExtension(
-                                    Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign)),
-                    pair.getPrivate());
+                                    Extension.basicConstraints, true, new BasicConstraints(true))
+                            .addExtension(
+                                    Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign))
+                            .addExtension(
+                                    Extension.authorityKeyIdentifier,
+                                    false,
+                                    new JcaX509ExtensionUtils()
+                                            .createAuthorityKeyIdentifier(signer.getPublic())),
+                    signer.getPrivate());
         } catch (final GeneralSecurityException | OperatorCreationException ex) {
             throw failure(ex);
         }

@@ -9,7 +9,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The file of a {@link MasterKey}, which may appear or change while a process runs. Thread-safe.
@@ -21,11 +22,16 @@ public final class MasterKeyFile {
     /** The file's default name, next to the node's settings. */
     public static final String NAME = "master.key";
 
+    /** The name of the journal of {@link #replace}, in the node's directory. */
+    public static final String JOURNAL = "master.key.next";
+
     private static final int MAX_BYTES = 64 << 10;
     private static final int HEAD_BYTES = 32;
+    private static final int ATTEMPTS = 3;
+    private static final long ATTEMPT_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final Path file;
-    private FileTime readVersion;
+    private String readText;
     private MasterKey read;
 
     public MasterKeyFile(final Path file) {
@@ -44,28 +50,77 @@ public final class MasterKeyFile {
                             + file
                             + ": copy it from another node's host or from your own copy, or create the first with 'berth node master-key'");
         }
-        try {
-            final FileTime version = Files.getLastModifiedTime(file);
-            if (!version.equals(readVersion)) {
-                read = MasterKey.parse(String.join("\n", TextFile.lines(file, MAX_BYTES)));
-                readVersion = version;
+        for (int attempt = 1; ; attempt++) {
+            try {
+                final String text = String.join("\n", TextFile.lines(file, MAX_BYTES));
+                if (!text.equals(readText)) {
+                    read = MasterKey.parse(text);
+                    readText = text;
+                }
+                return read;
+            } catch (final IOException ex) {
+                if (attempt == ATTEMPTS) {
+                    throw new IOException(
+                            "cannot read the master key " + file + ": " + Errors.reason(ex), ex);
+                }
+                // A node may not create files next to its key, and so overwrites it in place.
+                LockSupport.parkNanos(ATTEMPT_PAUSE_NS);
             }
-            return read;
-        } catch (final IOException ex) {
-            throw new IOException(
-                    "cannot read the master key " + file + ": " + Errors.reason(ex), ex);
         }
     }
 
-    /** Writes the key so that only this user can read it. Refuses to replace a different key. */
-    public synchronized void create(final MasterKey key) throws IOException {
-        if (exists()) {
-            if (!get().text().equals(key.text())) {
-                throw new IOException(
-                        file + " is the master key of another cluster: move it away first");
-            }
-            return;
+    /**
+     * Replaces the key with a later version.
+     *
+     * @param journal a private file, from which {@link #recover} completes an interrupted write.
+     */
+    public synchronized void replace(final MasterKey key, final Path journal) throws IOException {
+        if (!Files.isWritable(file)) {
+            throw new IOException(
+                    "the node may not write %s: give that file to its user, and restart the node with this release's unit"
+                            .formatted(file));
         }
+        writeNew(key, journal);
+        recover(journal);
+    }
+
+    /**
+     * Completes a {@link #replace} that a crash or a full disk has interrupted, if there is one.
+     */
+    public synchronized void recover(final Path journal) throws IOException {
+        if (Files.exists(journal)) {
+            final MasterKey key = new MasterKeyFile(journal).get();
+            if (exists() && !hasOvertaken(key)) {
+                DurableFiles.write(file, key.text().getBytes(UTF_8));
+            }
+            DurableFiles.delete(journal);
+        }
+    }
+
+    private boolean hasOvertaken(final MasterKey key) {
+        try {
+            return get().version() > key.version() || !key.isOfCluster(get().authority());
+        } catch (final IOException torn) {
+            return false;
+        }
+    }
+
+    /**
+     * Writes the key so that only this user can read it. Keeps a later version, and refuses to
+     * replace the key of another cluster.
+     */
+    public synchronized void create(final MasterKey key) throws IOException {
+        if (!exists()) {
+            writeNew(key, file);
+        } else if (!key.isOfCluster(get().authority())) {
+            throw new IOException(
+                    file + " is the master key of another cluster: move it away first");
+        } else if (key.version() > get().version()) {
+            DurableFiles.write(file, key.text().getBytes(UTF_8));
+        }
+    }
+
+    private static void writeNew(final MasterKey key, final Path file) throws IOException {
         final Path draft =
                 Files.createTempFile(file.toAbsolutePath().getParent(), "master", ".new");
         try {

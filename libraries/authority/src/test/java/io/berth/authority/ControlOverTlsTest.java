@@ -14,6 +14,7 @@ import io.berth.control.AnyNode;
 import io.berth.control.AuthoritySurvey;
 import io.berth.control.ControlChannel;
 import io.berth.metrics.HttpServers;
+import io.berth.tls.CertificateMarks;
 import io.berth.tls.ClusterTls;
 import io.berth.tls.IssuedCertificate;
 import io.berth.tls.PemFile;
@@ -225,7 +226,13 @@ class ControlOverTlsTest {
         final KeyPair pair = IssuedCertificate.newKeyPair();
         return new IssuedCertificate(
                 pair.getPrivate(),
-                Issuer.issue(signer, role, pair.getPublic(), List.of("127.0.0.1"), HOUR),
+                Issuer.issue(
+                        signer,
+                        role,
+                        pair.getPublic(),
+                        List.of("127.0.0.1"),
+                        CertificateMarks.NONE,
+                        HOUR),
                 master.authority());
     }
 

@@ -1,9 +1,12 @@
 package io.berth.authority;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.tls.CertificateMarks;
 import io.berth.tls.IssuedCertificate;
 import io.berth.tls.ServerRole;
 import java.io.IOException;
@@ -76,6 +79,7 @@ class MasterKeyTest {
                         ServerRole.FRONT_END,
                         IssuedCertificate.newKeyPair().getPublic(),
                         List.of("10.0.0.1", "*.example.com"),
+                        CertificateMarks.NONE,
                         Duration.ofHours(1));
 
         issued.verify(key.authority().getPublicKey());
@@ -84,5 +88,70 @@ class MasterKeyTest {
         assertEquals(
                 List.of(List.of(7, "10.0.0.1"), List.of(2, "*.example.com")),
                 List.copyOf(issued.getSubjectAlternativeNames()));
+    }
+
+    private static MasterKey withNextDataKey(final MasterKey key) throws IOException {
+        return MasterKey.parse(
+                key.advance(RotationPhase.KEY_ADDED)
+                        .advance(RotationPhase.KEY_IN_USE)
+                        .advance(RotationPhase.STEADY)
+                        .text());
+    }
+
+    @Test
+    void shouldLetNodesInNeighbouringPhasesReadEachOthersValues() throws IOException {
+        final MasterKey steady = MasterKey.generate();
+        final MasterKey added = steady.advance(RotationPhase.KEY_ADDED);
+        final MasterKey inUse = added.advance(RotationPhase.KEY_IN_USE);
+
+        assertEquals("v", steady.open("p", added.seal("p", "v")));
+        assertEquals("v", added.open("p", inUse.seal("p", "v")));
+        assertEquals("v", inUse.open("p", added.seal("p", "v")));
+        assertThrows(IOException.class, () -> steady.open("p", inUse.seal("p", "v")));
+        assertThrows(IllegalArgumentException.class, () -> added.advance(RotationPhase.STEADY));
+    }
+
+    @Test
+    void shouldReadButNotObeyThePreviousKeyAndNameAnOlderOne() throws IOException {
+        final MasterKey first = MasterKey.generate();
+        final String sealed = first.seal("p", "v");
+        final MasterKey second = withNextDataKey(first);
+
+        assertEquals("v", second.open("p", sealed));
+        assertThrows(IOException.class, () -> second.openCurrent("p", sealed));
+        assertTrue(
+                assertThrows(IOException.class, () -> withNextDataKey(second).open("p", sealed))
+                        .getMessage()
+                        .contains(first.id()));
+    }
+
+    @Test
+    void shouldRefuseARotatedKeyThatIsCutOffAnywhere() throws IOException {
+        final String text =
+                withNextDataKey(MasterKey.generate())
+                        .advance(RotationPhase.CA_ANNOUNCED)
+                        .advance(RotationPhase.CA_SWITCHED)
+                        .text();
+        assertEquals(text, MasterKey.parse(text.replace("\n", "\r\n")).text());
+        for (int length = 0; length < text.length() - 1; length++) {
+            final String part = text.substring(0, length);
+            assertThrows(IOException.class, () -> MasterKey.parse(part));
+        }
+    }
+
+    @Test
+    void shouldCompleteAWriteThatWasTorn(@TempDir final Path home) throws IOException {
+        final MasterKey first = MasterKey.generate();
+        final MasterKey next = first.advance(RotationPhase.KEY_ADDED);
+        final Path file =
+                Files.writeString(
+                        home.resolve(MasterKeyFile.NAME),
+                        next.text().substring(0, 512) + first.text().substring(512));
+        final Path journal = Files.writeString(home.resolve(MasterKeyFile.JOURNAL), next.text());
+
+        new MasterKeyFile(file).recover(journal);
+
+        assertEquals(next.text(), Files.readString(file));
+        assertFalse(Files.exists(journal));
     }
 }

@@ -81,15 +81,18 @@ public final class SecretCatalog {
             throw new Failure(
                     "secrets need feature level 4: upgrade all processes, run 'berth policy set --feature-level 4', and restart the nodes one by one");
         }
-        final StoredSecret secret =
-                new StoredSecret(
-                        FunctionFiles.access(
-                                () ->
-                                        catalog.storage.put(
-                                                tenant,
-                                                new SecretClient(catalog.nodes)
-                                                        .seal(tenant, name, value))),
-                        Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
+        final JsonNode secret =
+                Json.object()
+                        .put(
+                                "archive",
+                                FunctionFiles.access(
+                                        () ->
+                                                catalog.storage.put(
+                                                        tenant,
+                                                        new SecretClient(catalog.nodes)
+                                                                .seal(tenant, name, value))))
+                        .put("changed", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
+
         return change(
                 name,
                 section -> {
@@ -99,7 +102,7 @@ public final class SecretCatalog {
                                         + MAX_SECRETS
                                         + " secrets: delete some, or combine them in a JSON object");
                     }
-                    section.set(name, Json.MAPPER.valueToTree(secret));
+                    section.set(name, secret);
                     return note("set", name);
                 });
     }

@@ -14,9 +14,13 @@ import java.util.TreeMap;
  * @param archive the digest of the file with the encrypted value. It differs even between equal
  *     values.
  * @param changed when it was set, in ISO 8601.
+ * @param identity the first such digest, which stays when the master key is replaced.
  */
-public record StoredSecret(String archive, String changed) {
-    static final String SECTION = "secrets";
+public record StoredSecret(String archive, String changed, String identity) {
+    public static final String SECTION = "secrets";
+
+    /** The field that keeps the identity of a value that was encrypted again. */
+    public static final String FIRST = "first";
 
     /** Returns the secrets of a tenant's document by name. */
     public static SortedMap<String, StoredSecret> allIn(final byte[] document) {
@@ -24,14 +28,17 @@ public record StoredSecret(String archive, String changed) {
     }
 
     /** Skips malformed entries, because an owner can store any document. */
-    static SortedMap<String, StoredSecret> allIn(final JsonNode section) {
+    public static SortedMap<String, StoredSecret> allIn(final JsonNode section) {
         final SortedMap<String, StoredSecret> secrets = new TreeMap<>();
         for (final Map.Entry<String, JsonNode> entry : section.properties()) {
             final String archive = entry.getValue().path("archive").asText();
             if (SecretReference.isValid(entry.getKey(), "") && Sha256.isDigest(archive)) {
                 secrets.put(
                         entry.getKey(),
-                        new StoredSecret(archive, entry.getValue().path("changed").asText()));
+                        new StoredSecret(
+                                archive,
+                                entry.getValue().path("changed").asText(),
+                                entry.getValue().path(FIRST).asText(archive)));
             }
         }
         return secrets;

@@ -28,6 +28,10 @@ public final class TenantDocuments {
         this.storage = storage;
     }
 
+    public TenantStorage storage() {
+        return storage;
+    }
+
     /** Returns a section, which is empty if the tenant or the section does not exist. */
     public ObjectNode read(final String tenant, final String section) throws IOException {
         return readAt(tenant, storage.digest(tenant), section);

@@ -18,6 +18,11 @@ public final class CertificateKeeper implements AutoCloseable {
     /** Issues a certificate, or asks a node for one. */
     public interface Source {
         IssuedCertificate next() throws IOException;
+
+        /** Returns whether a certificate must be replaced before its time, as for a new CA. */
+        default boolean isOutdated(final IssuedCertificate certificate) throws IOException {
+            return false;
+        }
     }
 
     /**
@@ -51,7 +56,9 @@ public final class CertificateKeeper implements AutoCloseable {
     private void keep() {
         do {
             try {
-                if (current == null || current.needsRenewal(Instant.now())) {
+                if (current == null
+                        || current.needsRenewal(Instant.now())
+                        || source.isOutdated(current)) {
                     current = source.next();
                     log.onIssued(current);
                 }

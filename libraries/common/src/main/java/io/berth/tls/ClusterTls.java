@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,17 +44,16 @@ public final class ClusterTls {
     private final boolean isOfVariable;
 
     /** Null until the CA's file has been read. */
-    private volatile byte[] fingerprint;
+    private volatile Trust trust;
 
-    private ClusterTls(final TlsSettings settings, final byte[] fingerprint) {
-        this(settings, fingerprint, false);
+    private ClusterTls(final TlsSettings settings, final Trust trust) {
+        this(settings, trust, false);
     }
 
-    private ClusterTls(
-            final TlsSettings settings, final byte[] fingerprint, final boolean isOfVariable) {
+    private ClusterTls(final TlsSettings settings, final Trust trust, final boolean isOfVariable) {
         this.isOfVariable = isOfVariable;
         this.settings = settings;
-        this.fingerprint = fingerprint;
+        this.trust = trust;
     }
 
     /** Returns the SHA-256 of a certificate, which has 32 bytes. */
@@ -70,7 +68,7 @@ public final class ClusterTls {
     /** Requires TLS under the CA with this {@link #fingerprint}. */
     public static ClusterTls pinned(final byte[] fingerprint) {
         return new ClusterTls(
-                new TlsSettings(TlsSettings.Mode.REQUIRED, null), fingerprint.clone());
+                new TlsSettings(TlsSettings.Mode.REQUIRED, null), Trust.pinned(fingerprint));
     }
 
     /** Applies a service's settings to all channels that its process creates from now on. */
@@ -107,7 +105,8 @@ public final class ClusterTls {
             GIVEN.put(
                     address,
                     new ClusterTls(
-                            new TlsSettings(TlsSettings.Mode.REQUIRED, file), fingerprint(ca)));
+                            new TlsSettings(TlsSettings.Mode.REQUIRED, file),
+                            Trust.ofFile(ca, file)));
         }
     }
 
@@ -244,15 +243,18 @@ public final class ClusterTls {
 
     /** Returns the client for servers of this role. Call it only if TLS is on. */
     public TlsClient client(final ServerRole role) throws IOException {
-        if (fingerprint == null) {
+        return trust().client(role);
+    }
+
+    /** Returns what this process knows of the cluster's CA. Call it only if TLS is on. */
+    public Trust trust() throws IOException {
+        if (trust == null) {
             try {
-                fingerprint = fingerprint(settings.readAuthority());
+                trust = Trust.ofFile(settings.readAuthority(), settings.authority());
             } catch (final ConfigurationException ex) {
                 throw TlsMismatch.of(ex.getMessage());
             }
         }
-        return TlsClient.of(
-                new TlsClient.Expected(
-                        HexFormat.of().formatHex(fingerprint), role, settings.authority()));
+        return trust;
     }
 }

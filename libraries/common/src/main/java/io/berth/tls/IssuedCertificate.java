@@ -10,8 +10,8 @@ import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -22,43 +22,54 @@ public final class IssuedCertificate {
     public static final Duration CLOCK_SKEW = Duration.ofDays(1);
 
     private final PrivateKey key;
-    private final X509Certificate own;
-    private final X509Certificate authority;
+    private final List<X509Certificate> chain;
+    private final CertificateMarks marks;
     private final SSLContext context;
     private final SSLContext nodeContext;
 
     public IssuedCertificate(
             final PrivateKey key, final X509Certificate own, final X509Certificate authority)
             throws IOException {
+        this(key, Stream.of(own, authority).distinct().toList(), authority);
+    }
+
+    /**
+     * @param chain the server's certificate, then those that link its CA to earlier ones, then the
+     *     CA.
+     * @param trusted the CA of the nodes that {@link #nodeContext} accepts.
+     */
+    public IssuedCertificate(
+            final PrivateKey key, final List<X509Certificate> chain, final X509Certificate trusted)
+            throws IOException {
         this.key = key;
-        this.own = own;
-        this.authority = authority;
+        this.chain = List.copyOf(chain);
+        marks = CertificateMarks.of(chain.get(0));
         try {
             // The store stays in memory, where PKCS #12 would only spend time on deriving keys.
             final KeyStore store = KeyStore.getInstance("JKS");
             store.load(null, null);
-            store.setKeyEntry(
-                    "own",
-                    key,
-                    new char[0],
-                    own.equals(authority)
-                            ? new X509Certificate[] {own}
-                            : new X509Certificate[] {own, authority});
+            store.setKeyEntry("own", key, new char[0], shown().toArray(X509Certificate[]::new));
             final KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
             keys.init(store, new char[0]);
             context = SSLContext.getInstance("TLS");
             context.init(keys.getKeyManagers(), new TrustManager[0], null);
             nodeContext = SSLContext.getInstance(TlsClient.PROTOCOL);
             final RoleTrust nodes =
-                    new RoleTrust(
-                            new TlsClient.Expected(
-                                    HexFormat.of().formatHex(ClusterTls.fingerprint(authority)),
-                                    ServerRole.NODE,
-                                    null));
+                    new RoleTrust(Trust.ofNode(trusted, chain.get(0)), ServerRole.NODE);
             nodeContext.init(keys.getKeyManagers(), new TrustManager[] {nodes}, null);
         } catch (final GeneralSecurityException ex) {
             throw new IOException("the certificate cannot be used: " + ex.getMessage(), ex);
         }
+    }
+
+    /**
+     * The cluster's processes need the CA last, but a Java client with an earlier one would refuse
+     * it.
+     */
+    private List<X509Certificate> shown() {
+        final boolean isForOthers =
+                own().getSubjectX500Principal().equals(ServerRole.FRONT_END.subject());
+        return isForOthers && chain.size() > 2 ? chain.subList(0, chain.size() - 1) : chain;
     }
 
     /** Returns a key pair on the curve P-256, which browsers accept too. */
@@ -73,16 +84,19 @@ public final class IssuedCertificate {
     }
 
     /**
-     * Reads a certificate, its CA and its key in PEM. The exception never shows any of the text.
+     * Reads a certificate, its issuers and its key in PEM. The exception never shows any of the
+     * text.
      */
     public static IssuedCertificate parse(final String text) throws IOException {
         final PemFile pem = new PemFile(text);
         try {
             final List<X509Certificate> chain = pem.certificates();
-            if (chain.size() == 2 && pem.hasKey()) {
+            if (chain.size() >= 2 && pem.hasKey()) {
                 chain.get(0).verify(chain.get(1).getPublicKey());
                 return new IssuedCertificate(
-                        pem.keyLike(chain.get(0).getPublicKey()), chain.get(0), chain.get(1));
+                        pem.keyLike(chain.get(0).getPublicKey()),
+                        chain,
+                        chain.get(chain.size() - 1));
             }
         } catch (final GeneralSecurityException ignored) {
             // The parser's message could reveal a part of the key.
@@ -92,17 +106,34 @@ public final class IssuedCertificate {
 
     /** Returns what {@link #parse} reads, which includes the private key. */
     public String text() {
-        return PemFile.format(own)
-                + PemFile.format(authority)
-                + PemFile.format("PRIVATE KEY", key.getEncoded());
+        return PemFile.format(chain) + PemFile.format("PRIVATE KEY", key.getEncoded());
     }
 
     public X509Certificate own() {
-        return own;
+        return chain.get(0);
     }
 
     public X509Certificate authority() {
-        return authority;
+        return chain.get(chain.size() - 1);
+    }
+
+    List<X509Certificate> chain() {
+        return chain;
+    }
+
+    /** Returns whether a client that trusts this CA accepts the chain. */
+    public boolean isTrustedUnder(final X509Certificate trusted) {
+        return Trust.ofNode(trusted, own()).reaches(chain.toArray(X509Certificate[]::new));
+    }
+
+    public CertificateMarks marks() {
+        return marks;
+    }
+
+    /** Returns whether this node must close a link whose other node has once shown these. */
+    public boolean disowns(final X509Certificate peersAuthority, final String peersHolder) {
+        return marks.revoked().contains(peersHolder)
+                || !marks.isRotating() && !authority().equals(peersAuthority);
     }
 
     public SSLContext context() {
@@ -117,12 +148,12 @@ public final class IssuedCertificate {
     }
 
     public Instant expires() {
-        return own.getNotAfter().toInstant();
+        return own().getNotAfter().toInstant();
     }
 
     /** Whether a third of its life is over, or it was issued by a clock that was far ahead. */
     public boolean needsRenewal(final Instant now) {
-        final Instant start = own.getNotBefore().toInstant();
+        final Instant start = own().getNotBefore().toInstant();
         final Instant issued = start.plus(CLOCK_SKEW);
         return now.isBefore(start)
                 || now.isAfter(issued.plus(Duration.between(issued, expires()).dividedBy(3)));

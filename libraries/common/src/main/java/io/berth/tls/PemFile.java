@@ -16,6 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The certificates and the private key in the text of a PEM file. Keys may be in PKCS #8, or in the
@@ -45,27 +46,29 @@ public final class PemFile {
     }
 
     public List<X509Certificate> certificates() throws GeneralSecurityException {
+        return certificates("CERTIFICATE");
+    }
+
+    /** Returns the certificates in the blocks with this label. */
+    public List<X509Certificate> certificates(final String label) throws GeneralSecurityException {
         final CertificateFactory factory = CertificateFactory.getInstance("X.509");
         final List<X509Certificate> certificates = new ArrayList<>();
-        for (final MatchResult block : blocks) {
-            if (block.group(1).equals("CERTIFICATE")) {
-                certificates.add(
-                        (X509Certificate)
-                                factory.generateCertificate(
-                                        new ByteArrayInputStream(bytes(block))));
-            }
+        for (final byte[] block : blocks(label)) {
+            certificates.add(
+                    (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block)));
         }
         return certificates;
     }
 
-    /** Returns the content of the first block with this label, or no bytes if there is none. */
-    public byte[] block(final String label) throws GeneralSecurityException {
+    /** Returns the content of each block with this label. */
+    public List<byte[]> blocks(final String label) throws GeneralSecurityException {
+        final List<byte[]> contents = new ArrayList<>();
         for (final MatchResult block : blocks) {
             if (block.group(1).equals(label)) {
-                return bytes(block);
+                contents.add(bytes(block));
             }
         }
-        return new byte[0];
+        return contents;
     }
 
     public static String format(final String label, final byte[] content) {
@@ -76,9 +79,17 @@ public final class PemFile {
                                 .encodeToString(content));
     }
 
+    public static String format(final List<X509Certificate> chain) {
+        return chain.stream().map(PemFile::format).collect(Collectors.joining());
+    }
+
     public static String format(final X509Certificate certificate) {
+        return format("CERTIFICATE", certificate);
+    }
+
+    public static String format(final String label, final X509Certificate certificate) {
         try {
-            return format("CERTIFICATE", certificate.getEncoded());
+            return format(label, certificate.getEncoded());
         } catch (final GeneralSecurityException ex) {
             throw new IllegalArgumentException(ex);
         }

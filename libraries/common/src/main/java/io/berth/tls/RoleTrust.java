@@ -8,7 +8,6 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.PKIXParameters;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import javax.net.ssl.SSLEngine;
@@ -16,7 +15,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Trusts the peers of one role under one CA, at any address. Peers send the CA in their chain. */
 final class RoleTrust extends X509ExtendedTrustManager {
-    private final TlsClient.Expected expected;
+    private final Trust trust;
+    private final ServerRole role;
 
     /** The server belongs to another cluster. */
     static final class AnotherAuthority extends CertificateException {
@@ -27,8 +27,9 @@ final class RoleTrust extends X509ExtendedTrustManager {
         }
     }
 
-    RoleTrust(final TlsClient.Expected expected) {
-        this.expected = expected;
+    RoleTrust(final Trust trust, final ServerRole role) {
+        this.trust = trust;
+        this.role = role;
     }
 
     @Override
@@ -36,9 +37,7 @@ final class RoleTrust extends X509ExtendedTrustManager {
             throws CertificateException {
         final X509Certificate own = chain[0];
         final X509Certificate authority = chain[chain.length - 1];
-        if (!HexFormat.of()
-                .formatHex(ClusterTls.fingerprint(authority))
-                .equals(expected.fingerprint())) {
+        if (!trust.reaches(chain)) {
             throw ofAnotherAuthority();
         }
         try {
@@ -60,20 +59,28 @@ final class RoleTrust extends X509ExtendedTrustManager {
         } catch (final GeneralSecurityException ex) {
             throw ofAnotherAuthority();
         }
-        if (!own.getSubjectX500Principal().equals(expected.role().subject())) {
+        if (!own.getSubjectX500Principal().equals(role.subject())) {
             throw new CertificateException(
                     "its certificate is not that of a "
-                            + expected.role()
+                            + role
                             + ": check the address and the port");
+        }
+        final CertificateMarks marks = CertificateMarks.of(own);
+        if (trust.isRevoked(marks)) {
+            throw new CertificateException(
+                    "its certificate was revoked with its key: let that host join again, or stop it");
+        }
+        if (role == ServerRole.NODE) {
+            trust.onNode(chain, marks);
         }
     }
 
     private CertificateException ofAnotherAuthority() {
         return new AnotherAuthority(
-                expected.file() == null
+                trust.file() == null
                         ? "its certificate is from another CA than the expected one: check that the address belongs to this cluster"
                         : "its certificate is not from the CA in "
-                                + expected.file()
+                                + trust.file()
                                 + ": check the address, or replace that file with this cluster's ca.crt");
     }
 

@@ -125,6 +125,7 @@ final class SocketExchange extends HttpExchange {
         requestBody.skip(unread);
         return isComplete
                 && !isLast
+                && !responseHeaders.containsKey("Connection")
                 && !"close".equalsIgnoreCase(requestHeaders.getFirst("Connection"));
     }
 

@@ -5,11 +5,8 @@ import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -24,28 +21,20 @@ public final class TlsClient {
     /** The only version that control ports speak. */
     public static final String PROTOCOL = "TLSv1.3";
 
-    /** The JDK reuses a connection or a session only for the same factory. */
-    private static final Map<Expected, TlsClient> SHARED = new ConcurrentHashMap<>();
-
-    private final Expected expected;
+    private final Trust trust;
+    private final ServerRole role;
     private final SSLContext context;
     private final SSLSocketFactory sockets = new Layering();
 
-    /** {@code file} is the source of the CA's fingerprint, or null. */
-    record Expected(String fingerprint, ServerRole role, Path file) {}
-
-    private TlsClient(final Expected expected) {
-        this.expected = expected;
+    TlsClient(final Trust trust, final ServerRole role) {
+        this.trust = trust;
+        this.role = role;
         try {
             context = SSLContext.getInstance(PROTOCOL);
-            context.init(null, new TrustManager[] {new RoleTrust(expected)}, null);
+            context.init(null, new TrustManager[] {new RoleTrust(trust, role)}, null);
         } catch (final GeneralSecurityException ex) {
             throw new IllegalStateException("this Java runtime has no " + PROTOCOL, ex);
         }
-    }
-
-    static TlsClient of(final Expected expected) {
-        return SHARED.computeIfAbsent(expected, TlsClient::new);
     }
 
     public SSLContext context() {
@@ -73,7 +62,7 @@ public final class TlsClient {
             // Without TLS, a node responds to a handshake in HTTP, and a worker closes the
             // connection.
             isPlain |=
-                    expected.role() == ServerRole.WORKER
+                    role == ServerRole.WORKER
                             ? cause instanceof SSLHandshakeException
                             : cause instanceof SSLException
                                     && String.valueOf(cause.getMessage())
@@ -83,11 +72,11 @@ public final class TlsClient {
             return failure;
         }
         final String remedy =
-                expected.role() == ServerRole.WORKER
+                role == ServerRole.WORKER
                         ? "see in its log why it has no certificate"
-                        : expected.file() == null
+                        : trust.file() == null
                                 ? "check the address"
-                                : "stop using " + expected.file() + " for it";
+                                : "stop using " + trust.file() + " for it";
         return TlsMismatch.ofPlainServer(
                 "it does not offer TLS: set berth.tls there, or " + remedy);
     }

@@ -116,11 +116,10 @@ public final class TlsServer implements AutoCloseable {
             if (first == HANDSHAKE_RECORD && certificate.get() == null) {
                 refuseHandshake(plain);
             } else if (first == HANDSHAKE_RECORD) {
+                final IssuedCertificate shown = certificate.get();
                 final SSLSocket secure =
                         (SSLSocket)
-                                certificate
-                                        .get()
-                                        .context()
+                                shown.context()
                                         .getSocketFactory()
                                         .createSocket(
                                                 plain,
@@ -128,10 +127,10 @@ public final class TlsServer implements AutoCloseable {
                                                         new byte[] {HANDSHAKE_RECORD}),
                                                 true);
                 secure.setEnabledProtocols(new String[] {TlsClient.PROTOCOL});
-                serveRequests(connection, secure.getInputStream(), secure.getOutputStream(), true);
+                serveRequests(connection, secure.getInputStream(), secure.getOutputStream(), shown);
             } else if (first >= 0) {
                 start.unread(first);
-                serveRequests(connection, start, plain.getOutputStream(), false);
+                serveRequests(connection, start, plain.getOutputStream(), null);
             }
         } catch (final IOException ignored) {
             // The client has left, is too slow or speaks another protocol.
@@ -148,18 +147,24 @@ public final class TlsServer implements AutoCloseable {
         plain.getInputStream().transferTo(OutputStream.nullOutputStream());
     }
 
+    /** {@code shown} is null for clear text. */
     private void serveRequests(
             final TimedSocket connection,
             final InputStream from,
             final OutputStream to,
-            final boolean isEncrypted)
+            final IssuedCertificate shown)
             throws IOException {
+        final boolean isEncrypted = shown != null;
         final InputStream in = new BufferedInputStream(from);
         final OutputStream out = new BufferedOutputStream(connection.guard(to));
         final HttpHandler chosen = isEncrypted || !isRequired ? handler : TlsServer::refuse;
         SocketExchange exchange;
         do {
             exchange = new SocketExchange(connection, in, out, isEncrypted);
+            if (isEncrypted && shown != certificate.get()) {
+                // Clients learn of rotations and revocations only in a new handshake.
+                exchange.getResponseHeaders().set("Connection", "close");
+            }
             chosen.handle(exchange);
         } while (exchange.finish() && connection.awaitRequest(in));
     }

@@ -3,16 +3,12 @@ package io.berth.tls;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLEncoder;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
-import java.util.List;
 
 /** How a certificate names its worker. The subject stays the role, which release 0.4 compares. */
 public final class WorkerNames {
     /** The prefix of the URI among the certificate's alternative names. */
     public static final String PREFIX = "urn:berth:worker:";
-
-    private static final int URI = 6;
 
     private WorkerNames() {}
 
@@ -21,13 +17,6 @@ public final class WorkerNames {
     }
 
     public static boolean isOf(final X509Certificate certificate, final String worker) {
-        try {
-            return certificate.getSubjectAlternativeNames() != null
-                    && certificate
-                            .getSubjectAlternativeNames()
-                            .contains(List.of(URI, uriOf(worker)));
-        } catch (final CertificateParsingException malformed) {
-            return false;
-        }
+        return CertificateMarks.urisOf(certificate).contains(uriOf(worker));
     }
 }

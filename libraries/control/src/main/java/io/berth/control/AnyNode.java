@@ -3,6 +3,7 @@ package io.berth.control;
 import io.berth.config.IngressEndpoints;
 import io.berth.config.KnownNodes;
 import io.berth.tls.ClusterTls;
+import io.berth.tls.Trust;
 import io.berth.wire.Identity;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,6 +61,16 @@ public final class AnyNode {
         return IngressEndpoints.addresses(ingress).stream().map(this::channelTo).toList();
     }
 
+    /** Call it only if TLS is on. */
+    public Trust trust() throws IOException {
+        return tls.trust();
+    }
+
+    /** Returns the key that signs the requests, or null. */
+    Identity key() {
+        return key.get();
+    }
+
     /** Returns the addresses that the nodes have announced. */
     public KnownNodes announced() {
         return announced;
@@ -96,6 +107,19 @@ public final class AnyNode {
     public byte[] ask(final String request, final byte[] body, final int limitMs)
             throws IOException {
         return ask(request, body, limitMs, in -> in.readNBytes(ControlJson.MAX_BYTES));
+    }
+
+    /**
+     * Like {@link #ask(String, byte[], int)}, for a request or response with a secret, which clear
+     * text must not carry.
+     */
+    public byte[] askInPrivate(final String request, final byte[] body, final int limitMs)
+            throws IOException {
+        if (!known().stream().allMatch(ControlChannel::isPrivate)) {
+            throw new IOException(
+                    "this needs TLS between the hosts: turn it on as docs/operate/encryption.md describes");
+        }
+        return ask(request, body, limitMs);
     }
 
     /** Like {@link #ask(String, byte[], int)}, for a response of any format. */

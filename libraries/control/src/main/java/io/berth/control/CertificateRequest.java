@@ -2,6 +2,8 @@ package io.berth.control;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.tls.CertificateKeeper;
+import io.berth.tls.CertificateMarks;
 import io.berth.tls.IssuedCertificate;
 import io.berth.tls.PemFile;
 import io.berth.tls.ServerRole;
@@ -40,5 +42,27 @@ public record CertificateRequest(
         return IssuedCertificate.parse(
                 new String(chain, UTF_8)
                         + PemFile.format("PRIVATE KEY", pair.getPrivate().getEncoded()));
+    }
+
+    /**
+     * Returns a source of such certificates, which replaces one after a change of the CA or of its
+     * holder's key.
+     */
+    public static CertificateKeeper.Source source(
+            final AnyNode nodes, final ServerRole role, final List<String> names) {
+        return new CertificateKeeper.Source() {
+            @Override
+            public IssuedCertificate next() throws IOException {
+                return send(nodes, role, names, "");
+            }
+
+            @Override
+            public boolean isOutdated(final IssuedCertificate certificate) throws IOException {
+                final String holder = certificate.marks().holder();
+                return nodes.trust().isOutdated(certificate)
+                        || !holder.isEmpty()
+                                && !holder.equals(CertificateMarks.idOf(nodes.key().publicKey()));
+            }
+        };
     }
 }

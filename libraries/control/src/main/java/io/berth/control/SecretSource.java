@@ -24,7 +24,7 @@ public interface SecretSource {
     /** A tenant's document as a worker has last seen it. */
     record Document(String tenant, String digest) {}
 
-    /** The digests of encrypted values by their names, after this many log entries. */
+    /** The identities of encrypted values by their names, after this many log entries. */
     record Revision(Document document, long entries, Map<String, String> secrets) {}
 
     /** Asks which of these documents have been replaced. */

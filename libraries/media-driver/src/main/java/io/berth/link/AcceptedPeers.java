@@ -1,5 +1,6 @@
 package io.berth.link;
 
+import io.berth.tls.IssuedCertificate;
 import io.berth.tls.LinkSettings;
 import java.net.InetSocketAddress;
 import java.nio.ByteOrder;
@@ -26,6 +27,9 @@ final class AcceptedPeers {
     /** A silent peer is forgotten after this time, whether or not its link is still open. */
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(30);
 
+    private static final long CHECK_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Supplier<IssuedCertificate> certificate;
     private final DatagramLinks links;
     private final LinkLoop loop;
     private final LinkSettings settings;
@@ -39,6 +43,7 @@ final class AcceptedPeers {
     private final Map<InetSocketAddress, Held> nodeClaims = new HashMap<>();
     private final Map<String, Link> fromNodes = new HashMap<>();
     private List<List<String>> announced;
+    private long checkedNs;
 
     /** The role is a part of it, so that no caller can take a node's place. */
     private record ProcessId(long high, long low, boolean isNode) {}
@@ -54,6 +59,7 @@ final class AcceptedPeers {
         this.loop = loop;
         this.settings = settings;
         members = node.members();
+        certificate = node.certificate();
         maxPeers = node.maxPeers();
         self = node.ingress();
         announced = members.get();
@@ -139,7 +145,24 @@ final class AcceptedPeers {
                 self);
     }
 
+    /** Closes the links of former nodes. A rightful one connects again with its new certificate. */
+    private void expel(final IssuedCertificate own) {
+        for (final Peer peer : peers.values()) {
+            if (peer.link.isDisownedBy(own)) {
+                peer.link.close("its certificate is no longer valid");
+            }
+        }
+    }
+
     private void tick() {
+        if (!peers.isEmpty() && loop.runningNs() - checkedNs >= CHECK_NS) {
+            checkedNs = loop.runningNs();
+            Handshakes.execute(
+                    thread -> {
+                        final IssuedCertificate own = certificate.get();
+                        loop.execute(() -> expel(own));
+                    });
+        }
         if (members.get() != announced) {
             announced = members.get();
             final Announcement news = announcement();

@@ -10,8 +10,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
@@ -39,7 +41,7 @@ final class Handshake {
     private ByteBuffer out;
     private boolean isConnected;
     private boolean isOver;
-    private boolean hasClientCertificate;
+    private X509Certificate[] clientChain;
     private String failure;
     private long beganNs;
     private volatile long dueNs;
@@ -198,20 +200,21 @@ final class Handshake {
         if (engine.getUseClientMode()) {
             tls.check((X509Certificate) engine.getSession().getPeerCertificates()[0]);
         } else {
-            hasClientCertificate = hasValidClientCertificate();
+            clientChain = validClientChain();
         }
         key.cancel();
         isOver = true;
         onOver.accept(this);
     }
 
-    private boolean hasValidClientCertificate() {
+    private X509Certificate[] validClientChain() {
         try {
+            final Certificate[] chain = engine.getSession().getPeerCertificates();
             // A resumed session may outlive its certificate.
-            ((X509Certificate) engine.getSession().getPeerCertificates()[0]).checkValidity();
-            return true;
+            ((X509Certificate) chain[0]).checkValidity();
+            return Arrays.copyOf(chain, chain.length, X509Certificate[].class);
         } catch (final SSLPeerUnverifiedException | CertificateException none) {
-            return false;
+            return null;
         }
     }
 
@@ -274,8 +277,9 @@ final class Handshake {
         return System.nanoTime() - beganNs;
     }
 
-    boolean hasClientCertificate() {
-        return hasClientCertificate;
+    /** Returns the certificates of the node that has connected, or null for any other peer. */
+    X509Certificate[] clientChain() {
+        return clientChain;
     }
 
     SocketChannel channel() {

@@ -1,11 +1,14 @@
 package io.berth.link;
 
+import io.berth.tls.CertificateMarks;
+import io.berth.tls.IssuedCertificate;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
+import java.security.cert.X509Certificate;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
@@ -30,7 +33,8 @@ public final class Link {
     private final SocketChannel channel;
     private final SSLEngine engine;
     private final InetSocketAddress remote;
-    private final boolean isOfNode;
+    private final X509Certificate nodesAuthority;
+    private final String nodesHolder;
     private final boolean isBetweenNodes;
     private final SelectionKey key;
     private final FrameReader frames;
@@ -62,9 +66,11 @@ public final class Link {
         channel = done.channel();
         engine = done.engine();
         remote = done.remote();
-        isOfNode = done.hasClientCertificate();
+        final X509Certificate[] chain = done.clientChain();
+        nodesAuthority = chain == null ? null : chain[chain.length - 1];
+        nodesHolder = chain == null ? "" : CertificateMarks.of(chain[0]).holder();
         isBetweenNodes =
-                isOfNode
+                isOfNode()
                         || engine.getUseClientMode()
                                 && engine.getSession().getLocalCertificates() != null;
         frames = new FrameReader(longestBody, this::onFrame);
@@ -86,7 +92,15 @@ public final class Link {
 
     /** Returns whether the peer that opened this link has shown a node's certificate. */
     boolean isOfNode() {
-        return isOfNode;
+        return nodesAuthority != null;
+    }
+
+    /**
+     * Returns whether a node has opened this link with a certificate that has lost its validity
+     * since.
+     */
+    boolean isDisownedBy(final IssuedCertificate own) {
+        return isOfNode() && own.disowns(nodesAuthority, nodesHolder);
     }
 
     boolean isBetweenNodes() {

@@ -9,10 +9,10 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** What backup and restore say about the master key, which no backup contains. */
@@ -31,6 +31,17 @@ public final class BackupKey {
                 + "): keep a copy of it elsewhere, such as in a password manager, because secrets, access keys and brokers' logins cannot be restored without it";
     }
 
+    /** Says which master key the backup needs, if it has encrypted values. */
+    public static Optional<String> needed(final Path backup) {
+        return Optional.of(idsIn(backup))
+                .filter(ids -> !ids.isEmpty())
+                .map(
+                        ids ->
+                                "its encrypted values need the master key with the ID "
+                                        + String.join(" or ", ids)
+                                        + (ids.size() > 1 ? ", of which the latest suffices" : ""));
+    }
+
     /**
      * Returns a warning if the backup has values that the key in one of the nodes' files cannot
      * decrypt.
@@ -46,22 +57,27 @@ public final class BackupKey {
         return faults.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "the backup needs the master key of its cluster, but "
+                        "the backup needs the master key of its cluster (ID "
+                                + String.join(" or ", needed)
+                                + "), but "
                                 + String.join(", and ", faults)
                                 + ". The secrets, access keys and brokers' logins under that key fail until you copy it there, or set them again");
     }
 
     private static Optional<String> faultOf(final Path file, final Set<String> needed) {
         try {
-            final String id = new MasterKeyFile(file).get().id();
-            if (needed.equals(Set.of(id))) {
+            final MasterKey key = new MasterKeyFile(file).get();
+            final Set<String> lacking = new TreeSet<>(needed);
+            lacking.removeIf(id -> key.dataKey(id).isPresent());
+            if (lacking.isEmpty()) {
                 return Optional.empty();
             }
             return Optional.of(
                     file
-                            + (needed.contains(id)
-                                    ? " fits only some of its values (the others may have been replaced)"
-                                    : " is another key"));
+                            + (lacking.size() < needed.size()
+                                    ? " fits only some of its values, which is harmless if that was the latest key at the time of the backup"
+                                    : " is another key, with the ID " + key.id()));
+
         } catch (final IOException ex) {
             return Optional.of(
                     file + (Files.exists(file) ? " is unreadable or damaged" : " does not exist"));
@@ -70,7 +86,7 @@ public final class BackupKey {
 
     /** Searches the files, so that this works for every kind of backup. */
     private static Set<String> idsIn(final Path backup) {
-        final Set<String> ids = new HashSet<>();
+        final Set<String> ids = new TreeSet<>();
         try (Stream<Path> files = Files.walk(backup.toRealPath())) {
             for (final Path file : files.filter(Files::isRegularFile).toList()) {
                 addIds(file, ids);

@@ -12,6 +12,7 @@ import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
 import io.berth.control.AnyNode;
 import io.berth.control.CertificateRequest;
+import io.berth.control.RotationWatch;
 import io.berth.control.SelfRestart;
 import io.berth.events.EventClient;
 import io.berth.front.access.AccessLease;
@@ -63,6 +64,7 @@ import io.berth.invoker.OnceInvoker;
 import io.berth.metrics.MetricsServer;
 import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
+import io.berth.tls.IssuedCertificate;
 import io.berth.tls.ServerRole;
 import io.berth.transport.EpollLoop;
 import io.berth.transport.NetworkMetrics;
@@ -77,6 +79,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.agrona.CloseHelper;
 
 /** A running front end: its routes, its HTTP server and its cluster clients. */
@@ -124,6 +127,9 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     private volatile boolean hasTakenOver;
 
     private boolean hasHandedOver;
+
+    /** Null without TLS in the cluster. */
+    private RotationWatch rotation;
 
     FrontEnd(
             final FrontEndSettings settings,
@@ -182,6 +188,11 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                                         process != SharedProcess.NONE),
                         cell.calls()::submittedCalls,
                         log);
+        if (settings.tls().internal().isOn()) {
+            rotation =
+                    new RotationWatch(
+                            nodes(), "", settings.keyFile(), certificates::hasOutdated, log);
+        }
     }
 
     private HttpsCertificates openCertificates() {
@@ -203,14 +214,30 @@ public final class FrontEnd implements Monitored, AutoCloseable {
 
     private ClusterCertificates certificatesOfCluster() {
         return new ClusterCertificates(
-                settings.tls(), settings.address(), settings.hosts(), issuer(), log);
+                settings.tls(),
+                settings.address(),
+                settings.hosts(),
+                issuer(),
+                isOfFormerCa(),
+                log);
+    }
+
+    private Predicate<IssuedCertificate> isOfFormerCa() {
+        try {
+            return nodes().trust()::isOutdated;
+        } catch (final IOException unreadable) {
+            throw new ConfigurationException(unreadable.getMessage());
+        }
+    }
+
+    private AnyNode nodes() {
+        return new AnyNode(
+                settings.ingress(),
+                new ClusterHandle(settings.ingress(), settings.keyFile())::identity);
     }
 
     private ClusterCertificates.Nodes issuer() {
-        final AnyNode nodes =
-                new AnyNode(
-                        settings.ingress(),
-                        new ClusterHandle(settings.ingress(), settings.keyFile())::identity);
+        final AnyNode nodes = nodes();
         return (names, tenant) ->
                 CertificateRequest.send(nodes, ServerRole.FRONT_END, names, tenant);
     }
@@ -343,12 +370,12 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     }
 
     private void serveMetrics() {
-        final ClusterCertificates.Nodes issuer = issuer();
+
         metrics =
                 MetricsServer.start(
                         settings.metrics(),
                         new OperatorMetrics(this, figures),
-                        () -> issuer.issue(List.of(), ""),
+                        CertificateRequest.source(nodes(), ServerRole.FRONT_END, List.of()),
                         log,
                         ConfigurationException::new);
     }
@@ -534,6 +561,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         imports.close();
         care.close();
         refresher.close();
+        CloseHelper.close(rotation);
         certificates.close();
         feed.close();
         warmUp.close();

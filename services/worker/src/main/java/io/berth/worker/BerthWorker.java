@@ -36,6 +36,7 @@ import io.berth.wire.KeyWatch;
 import io.berth.wire.MicroVms;
 import io.berth.wire.NodeProof;
 import io.berth.worker.control.ControlTls;
+import io.berth.worker.control.WorkerCertificate;
 import io.berth.worker.control.WorkerControl;
 import io.berth.worker.control.WorkerRoute;
 import io.berth.worker.forward.Forwarder;
@@ -258,7 +259,7 @@ public final class BerthWorker {
         return MetricsServer.start(
                 context.metrics(),
                 monitor,
-                () -> CertificateRequest.send(nodes, ServerRole.WORKER, List.of(), ""),
+                CertificateRequest.source(nodes, ServerRole.WORKER, List.of()),
                 log,
                 WorkerStartException::missingResource);
     }
@@ -334,13 +335,16 @@ public final class BerthWorker {
         if (!context.tls().isOn()) {
             return null;
         }
-        // A node of release 0.4 issues no certificate with a name.
         final ControlTls tls =
                 new ControlTls(
                         context.tls().isRequired(),
-                        new AnyNode(context.ingressEndpoints(), context::identity),
-                        driver.links() == null ? List.of() : List.of(context.settings().name()),
-                        log);
+                        new WorkerCertificate(
+                                context.ingressEndpoints(),
+                                context.settings().name(),
+                                context.pairFile(),
+                                driver.links() != null,
+                                log));
+
         try {
             if (driver.links() != null) {
                 agent.serve(driver.links(), tls::certificate, driver.cycle());

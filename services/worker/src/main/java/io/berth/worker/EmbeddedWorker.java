@@ -4,17 +4,16 @@ import io.berth.client.transport.ClientDriver;
 import io.berth.client.transport.ClusterLink;
 import io.berth.client.transport.LinkChoice;
 import io.berth.concurrent.BackgroundThread;
-import io.berth.control.AnyNode;
 import io.berth.control.NodeListWatch;
 import io.berth.control.activity.ActivityQuery;
 import io.berth.repeat.AttemptQuery;
 import io.berth.tls.TlsSettings;
 import io.berth.transport.DutyCycle;
 import io.berth.transport.FreePorts;
-import io.berth.wire.Identity;
 import io.berth.wire.KeyFile;
 import io.berth.wire.NodeProof;
 import io.berth.worker.control.ThreadedControl;
+import io.berth.worker.control.WorkerCertificate;
 import io.berth.worker.history.History;
 import io.berth.worker.protocol.HaltReason;
 import io.berth.worker.protocol.ServerOffer;
@@ -176,9 +175,14 @@ public final class EmbeddedWorker implements AutoCloseable {
                 agent.verifier()::key,
                 Map.of(AttemptQuery.PATH, attempts::answer, ActivityQuery.PATH, activity::answer),
                 server.tls,
-                new AnyNode(server.ingress, () -> Identity.load(server.pairFile)),
-                driver.links() == null ? List.of() : List.of(server.settings.name()),
-                log);
+                server.tls == TlsSettings.Mode.OFF
+                        ? null
+                        : new WorkerCertificate(
+                                server.ingress,
+                                server.settings.name(),
+                                server.pairFile,
+                                driver.links() != null,
+                                log));
     }
 
     /** Completes when the cluster has accepted the worker, or fails if the worker stops first. */

@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +42,7 @@ public final class ClusterCertificates implements AutoCloseable {
     private final InetSocketAddress address;
     private final Hosts hosts;
     private final Nodes nodes;
+    private final Predicate<IssuedCertificate> isOfFormerCa;
     private final Consumer<String> log;
     private final StoredCertificates stored;
     private final RenewalLog apiLog;
@@ -89,7 +91,9 @@ public final class ClusterCertificates implements AutoCloseable {
             final InetSocketAddress address,
             final Hosts hosts,
             final Nodes nodes,
+            final Predicate<IssuedCertificate> isOfFormerCa,
             final Consumer<String> log) {
+        this.isOfFormerCa = isOfFormerCa;
         this.address = address;
         this.hosts = hosts;
         this.nodes = nodes;
@@ -143,9 +147,22 @@ public final class ClusterCertificates implements AutoCloseable {
 
     /** Returns when each certificate in use expires. */
     Stream<Instant> expiries() {
+        return inUse().map(IssuedCertificate::expires);
+    }
+
+    /** Returns whether a certificate in use is not from the cluster's newest CA yet. */
+    boolean hasOutdated() {
+        return inUse().anyMatch(isOfFormerCa);
+    }
+
+    private Stream<IssuedCertificate> inUse() {
         return held.entrySet().stream()
                 .filter(one -> one.getKey().equals(API) || hostOf(one.getKey()) != null)
-                .map(one -> one.getValue().issued.expires());
+                .map(one -> one.getValue().issued);
+    }
+
+    private boolean isDue(final IssuedCertificate issued) {
+        return issued.needsRenewal(Instant.now()) || isOfFormerCa.test(issued);
     }
 
     /** Returns null if no host needs the certificate of this name any more. */
@@ -166,7 +183,7 @@ public final class ClusterCertificates implements AutoCloseable {
     private void renewApi() {
         final Held api = held.get(API);
         try {
-            if (!isApiCurrent || api.issued.needsRenewal(Instant.now())) {
+            if (!isApiCurrent || isDue(api.issued)) {
                 apiLog.onIssued(hold(API, nodes.issue(ApiNames.of(address, hosts), "")));
                 isApiCurrent = true;
             }
@@ -178,11 +195,12 @@ public final class ClusterCertificates implements AutoCloseable {
     private void renewHosts() {
         for (final Map.Entry<String, Held> one : held.entrySet()) {
             final IssuedCertificate issued = one.getValue().issued;
-            if (one.getKey().equals(API) || !issued.needsRenewal(Instant.now())) {
+            if (one.getKey().equals(API) || !isDue(issued)) {
                 continue;
             }
             final TenantHost host = hostOf(one.getKey());
-            if (host == null && issued.expires().isBefore(Instant.now())) {
+            if (host == null
+                    && (issued.expires().isBefore(Instant.now()) || isOfFormerCa.test(issued))) {
                 drop(one.getKey());
             } else if (host != null && !request(host)) {
                 return;

@@ -72,6 +72,11 @@ public final class HttpsCertificates implements AutoCloseable {
         return byDefault();
     }
 
+    /** Returns whether a certificate from the cluster is not from its newest CA yet. */
+    public boolean hasOutdated() {
+        return cluster != null && cluster.hasOutdated();
+    }
+
     /** Reloads the operator's files. */
     public void refresh(final Consumer<String> log) {
         if (own != null) {

@@ -28,7 +28,7 @@ final class StoredCertificates {
         this.log = log;
     }
 
-    /** Returns the certificates of this CA by name. */
+    /** Returns the certificates of this CA and of its successors by name. */
     Map<String, IssuedCertificate> load(final X509Certificate authority) {
         final Map<String, IssuedCertificate> all = new HashMap<>();
         final String[] files = directory.toFile().list((parent, name) -> name.endsWith(SUFFIX));
@@ -37,7 +37,7 @@ final class StoredCertificates {
                 final IssuedCertificate stored =
                         IssuedCertificate.parse(
                                 Files.readString(directory.resolve(file), ISO_8859_1));
-                if (stored.authority().equals(authority)) {
+                if (stored.isTrustedUnder(authority)) {
                     all.put(
                             file.substring(0, file.length() - SUFFIX.length()).replace('_', '*'),
                             stored);

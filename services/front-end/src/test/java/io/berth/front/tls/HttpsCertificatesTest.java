@@ -13,6 +13,7 @@ import io.berth.front.access.CertificateDirectory;
 import io.berth.front.access.ServerCertificate;
 import io.berth.front.host.HostAssignments;
 import io.berth.front.host.Hosts;
+import io.berth.tls.CertificateMarks;
 import io.berth.tls.IssuedCertificate;
 import io.berth.tls.PemFile;
 import io.berth.tls.ServerRole;
@@ -130,6 +131,7 @@ class HttpsCertificatesTest {
                                 List.of("api.example"),
                                 new HostAssignments(custom)),
                         this::issue,
+                        issued -> !issued.authority().equals(master.authority()),
                         log::add);
     }
 
@@ -145,7 +147,12 @@ class HttpsCertificatesTest {
         return new IssuedCertificate(
                 pair.getPrivate(),
                 Issuer.issue(
-                        master, ServerRole.FRONT_END, pair.getPublic(), names, Duration.ofDays(1)),
+                        master,
+                        ServerRole.FRONT_END,
+                        pair.getPublic(),
+                        names,
+                        CertificateMarks.NONE,
+                        Duration.ofDays(1)),
                 master.authority());
     }
 }

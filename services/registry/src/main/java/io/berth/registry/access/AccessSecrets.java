@@ -64,7 +64,7 @@ final class AccessSecrets {
         return cached;
     }
 
-    private static String purpose(final SharedKey key) {
+    static String purpose(final SharedKey key) {
         return "access key " + key.id() + '/' + key.tenant();
     }
 }

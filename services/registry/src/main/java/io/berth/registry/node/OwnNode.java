@@ -1,5 +1,6 @@
 package io.berth.registry.node;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.authority.MasterKeyFile;
 import io.berth.catalog.Admin;
 import io.berth.catalog.TenantDocuments;
@@ -11,9 +12,12 @@ import io.berth.code.CodeClient;
 import io.berth.code.CodeKey;
 import io.berth.concurrent.Await;
 import io.berth.control.ControlException;
+import io.berth.json.Json;
 import io.berth.node.group.GroupContext;
 import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeConfiguration;
+import io.berth.placement.view.CallJournal;
+import io.berth.wire.NameText;
 import io.berth.wire.PublicKey;
 import io.berth.wire.Refusal;
 import java.io.IOException;
@@ -30,7 +34,10 @@ public final class OwnNode {
     private final Consumer<String> log;
     private final MasterKeyFile masterKey;
     private volatile GroupContext context;
+    private volatile Parsed parsed = new Parsed("", Json.object());
     private CodeClient nodes;
+
+    private record Parsed(String digest, JsonNode document) {}
 
     /** Requests to the leader, which see every committed change. */
     public interface Session<T> {
@@ -81,6 +88,32 @@ public final class OwnNode {
         return context().window().look(journal -> journal.directory().document(tenant));
     }
 
+    /** Returns a section of the cluster's document as this node knows it. Do not change it. */
+    public JsonNode section(final String name) throws IOException {
+        final String digest = digest(NameText.CLUSTER_TENANT);
+        Parsed known = parsed;
+        if (!known.digest.equals(digest)) {
+            known =
+                    new Parsed(
+                            digest,
+                            digest.isEmpty()
+                                    ? Json.object()
+                                    : Json.objectOf(file(NameText.CLUSTER_TENANT, digest)));
+            parsed = known;
+        }
+        return known.document.path(name);
+    }
+
+    public void requireLeader() throws IOException {
+        if (!leads()) {
+            throw new ControlException(ControlException.BUSY, "it is not the leader");
+        }
+    }
+
+    public boolean leads() throws IOException {
+        return hasState() && context.window().look(CallJournal::leads);
+    }
+
     /** Returns a stored document, from another node if this one has no intact copy. */
     public byte[] file(final String tenant, final String digest) throws IOException {
         final GroupContext running = context();
@@ -108,7 +141,7 @@ public final class OwnNode {
     }
 
     /** The leader's refusal of a new node would advise the operator to add that node's key. */
-    private void awaitEnrolment() throws ControlException {
+    public void awaitEnrolment() throws ControlException {
         final NodeAccess access = context().access();
         final PublicKey key = access.identity().publicKey(); // also creates the key's file
         if (!Await.until(TIMEOUT, () -> access.known().refusal(key) != Refusal.UNKNOWN_KEY)) {

@@ -2,6 +2,9 @@ package io.berth.registry.secrets;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.catalog.StoredSecret;
+import io.berth.catalog.TenantDocuments;
 import io.berth.cluster.WorkerContact;
 import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
@@ -15,6 +18,7 @@ import io.berth.node.control.ControlServer;
 import io.berth.node.control.WorkerPoll;
 import io.berth.placement.view.ClusterDirectory;
 import io.berth.registry.node.OwnNode;
+import io.berth.registry.node.Resealing;
 import io.berth.schemas.protocol.KeyRole;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -52,6 +56,35 @@ public final class SecretRoutes {
         control.route(SecretClient.ANNOUNCE, this::announce);
     }
 
+    /**
+     * Encrypts a tenant's secrets again. Their sandboxes keep running, because the identities stay.
+     */
+    public static void reseal(
+            final TenantDocuments documents, final String tenant, final Resealing pass)
+            throws IOException {
+        documents.change(
+                tenant,
+                StoredSecret.SECTION,
+                section -> {
+                    boolean hasChanged = false;
+                    for (final Map.Entry<String, StoredSecret> secret :
+                            StoredSecret.allIn(section).entrySet()) {
+                        final String name = secret.getKey();
+                        final ObjectNode entry =
+                                section.withObjectProperty(name)
+                                        .put(StoredSecret.FIRST, secret.getValue().identity());
+                        hasChanged |=
+                                pass.ofFile(
+                                        "the secret " + name + " of tenant " + tenant,
+                                        SecretVault.purpose(tenant, name),
+                                        documents.storage(),
+                                        tenant,
+                                        entry);
+                    }
+                    return hasChanged ? "encrypt-again:secrets" : null;
+                });
+    }
+
     private void seal(final ControlRequest request) throws IOException {
         final String tenant = request.parameter("tenant");
         request.requireOwner(tenant);
@@ -76,7 +109,7 @@ public final class SecretRoutes {
             throw new ControlException(
                     ControlException.BUSY, "it knows no such sandbox of worker " + worker);
         }
-        request.answerJson(vault.open(vault.revision(seen.value, seen.entries), open.variables()));
+        request.answerJson(vault.open(seen.value, seen.entries, open.variables()));
     }
 
     private void check(final ControlRequest request) throws IOException {

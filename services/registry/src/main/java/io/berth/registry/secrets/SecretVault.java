@@ -49,26 +49,34 @@ final class SecretVault {
 
     Revision revision(final Document document, final long entries) throws IOException {
         final Map<String, String> secrets = new HashMap<>();
-        if (!document.digest().isEmpty()) {
-            StoredSecret.allIn(store.get(document.tenant(), document.digest()))
-                    .forEach((name, secret) -> secrets.put(name, secret.archive()));
-        }
+        secretsIn(document).forEach((name, secret) -> secrets.put(name, secret.identity()));
         return new Revision(document, entries, secrets);
+    }
+
+    private Map<String, StoredSecret> secretsIn(final Document document) throws IOException {
+        return document.digest().isEmpty()
+                ? Map.of()
+                : StoredSecret.allIn(store.get(document.tenant(), document.digest()));
     }
 
     /**
      * Replaces the references in the variables. The result's revision has only the secrets that
      * they use.
      */
-    Opened open(final Revision revision, final Map<String, String> variables) throws IOException {
+    Opened open(final Document document, final long entries, final Map<String, String> variables)
+            throws IOException {
+        final Map<String, StoredSecret> secrets = secretsIn(document);
         final Map<SecretReference, String> parts = new HashMap<>();
         final Map<String, String> used = new HashMap<>();
+
         long bytes = 0;
         for (final String text : variables.values()) {
             for (final SecretReference reference : SecretReference.allIn(text)) {
                 if (!parts.containsKey(reference)) {
-                    parts.put(reference, partOf(revision, reference));
-                    used.put(reference.name(), revision.secrets().get(reference.name()));
+                    parts.put(
+                            reference,
+                            partOf(document.tenant(), secrets.get(reference.name()), reference));
+                    used.put(reference.name(), secrets.get(reference.name()).identity());
                 }
                 bytes += parts.get(reference).getBytes(UTF_8).length;
                 if (bytes > MAX_FUNCTION_BYTES) {
@@ -81,17 +89,18 @@ final class SecretVault {
         }
         final Map<String, String> values = new HashMap<>(variables);
         values.replaceAll((name, text) -> SecretReference.replaceIn(text, parts::get));
-        return new Opened(values, new Revision(revision.document(), revision.entries(), used));
+        return new Opened(values, new Revision(document, entries, used));
     }
 
-    private String partOf(final Revision revision, final SecretReference reference)
+    private String partOf(
+            final String tenant, final StoredSecret secret, final SecretReference reference)
             throws IOException {
-        final String tenant = revision.document().tenant();
         final String name = reference.name();
-        if (!revision.secrets().containsKey(name)) {
+        if (secret == null) {
             throw unusable(StoredSecret.missing(tenant, name));
         }
-        final String sealed = new String(store.get(tenant, revision.secrets().get(name)), UTF_8);
+        final String sealed = new String(store.get(tenant, secret.archive()), UTF_8);
+
         final String value;
         try {
             value = key().open(purpose(tenant, name), sealed);
@@ -117,7 +126,7 @@ final class SecretVault {
     }
 
     /** A name has no space, so no two secrets have the same purpose. */
-    private static String purpose(final String tenant, final String name) {
+    static String purpose(final String tenant, final String name) {
         return "secret " + name + ' ' + tenant;
     }
 

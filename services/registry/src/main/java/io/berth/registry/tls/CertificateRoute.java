@@ -11,6 +11,7 @@ import io.berth.control.ControlRequest;
 import io.berth.control.ControlRoute;
 import io.berth.registry.node.OwnNode;
 import io.berth.schemas.protocol.KeyRole;
+import io.berth.tls.CertificateMarks;
 import io.berth.tls.PemFile;
 import io.berth.tls.ServerRole;
 import io.berth.wire.Grant;
@@ -20,10 +21,11 @@ import java.security.KeyFactory;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.security.spec.X509EncodedKeySpec;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Responds to a {@link CertificateRequest} with the certificate and its CA in PEM. It needs no
+ * Responds to a {@link CertificateRequest} with the certificate and its issuers in PEM. It needs no
  * leader.
  */
 public final class CertificateRoute implements ControlRoute {
@@ -55,9 +57,16 @@ public final class CertificateRoute implements ControlRoute {
                         wanted.role(),
                         keyOf(wanted),
                         wanted.names(),
+                        marksOf(request.grant()),
                         node.configuration().access().certificateLife());
-        request.answer(
-                (PemFile.format(issued) + PemFile.format(master.authority())).getBytes(UTF_8));
+        request.answer(PemFile.format(master.chainOf(issued)).getBytes(UTF_8));
+    }
+
+    /** A worker's certificate ends with its key. No process of the cluster checks a front end's. */
+    private static CertificateMarks marksOf(final Grant grant) {
+        return grant == null || grant.role() != KeyRole.WORKER
+                ? CertificateMarks.NONE
+                : new CertificateMarks(CertificateMarks.idOf(grant.key()), false, Set.of());
     }
 
     /** {@code grant} is null if the cluster requires no keys and does not know this one. */

@@ -1,5 +1,6 @@
 package io.berth.registry.secrets;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,7 +9,6 @@ import io.berth.authority.MasterKey;
 import io.berth.authority.MasterKeyFile;
 import io.berth.control.ControlException;
 import io.berth.control.SecretSource.Document;
-import io.berth.control.SecretSource.Revision;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 class SecretVaultTest {
     private static final String JSON =
             "{\"user\": \"hush $1\", \"port\": 1.10, \"inner\": {\"a\": 1}, \"zero\": \"\\u0000\", \"next\": \"{{berth-secret:db}}\"}";
+    private static final byte[] DOCUMENT =
+            "{\"secrets\": {\"db\": {\"archive\": \"%s\"}, \"copy\": {\"archive\": \"%<s\"}}}"
+                    .formatted("a".repeat(64))
+                    .getBytes(UTF_8);
+
     private Path keyFile;
     private SecretVault vault;
     private byte[] stored;
@@ -29,14 +34,15 @@ class SecretVaultTest {
     void seal(@TempDir final Path directory) throws IOException {
         keyFile = directory.resolve(MasterKeyFile.NAME);
         new MasterKeyFile(keyFile).create(MasterKey.generate());
-        vault = new SecretVault(new MasterKeyFile(keyFile), (tenant, digest) -> stored);
+        vault =
+                new SecretVault(
+                        new MasterKeyFile(keyFile),
+                        (tenant, digest) -> digest.equals("document") ? DOCUMENT : stored);
         stored = vault.seal("shop", "db", JSON);
     }
 
     private String open(final String tenant, final String text) throws IOException {
-        return vault.open(
-                        new Revision(new Document(tenant, ""), 1, Map.of("db", "1", "copy", "1")),
-                        Map.of("V", text))
+        return vault.open(new Document(tenant, "document"), 1, Map.of("V", text))
                 .variables()
                 .get("V");
     }

@@ -1,11 +1,7 @@
 package io.berth.worker.control;
 
 import io.berth.concurrent.Await;
-import io.berth.control.AnyNode;
-import io.berth.control.CertificateRequest;
-import io.berth.tls.CertificateKeeper;
 import io.berth.tls.IssuedCertificate;
-import io.berth.tls.ServerRole;
 import io.berth.tls.TlsClient;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.ClientAuth;
@@ -14,10 +10,8 @@ import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.OptionalSslHandler;
 import io.netty.handler.ssl.SslHandler;
 import java.time.Duration;
-import java.util.List;
-import java.util.function.Consumer;
 
-/** TLS on a worker's control port. Its certificate need not outlast the process. Thread-safe. */
+/** TLS on a worker's control port. Thread-safe. */
 public final class ControlTls implements AutoCloseable {
     /**
      * A node may connect just after the worker's key was authorised, and before the next attempt.
@@ -25,20 +19,12 @@ public final class ControlTls implements AutoCloseable {
     private static final Duration FIRST_CERTIFICATE = Duration.ofSeconds(2);
 
     private final boolean isRequired;
-    private final CertificateKeeper keeper;
+    private final WorkerCertificate keeper;
 
-    /** Starts to ask the nodes for a certificate with these names, and returns immediately. */
-    public ControlTls(
-            final boolean isRequired,
-            final AnyNode nodes,
-            final List<String> names,
-            final Consumer<String> log) {
+    /** Closing this closes the certificate too. */
+    public ControlTls(final boolean isRequired, final WorkerCertificate keeper) {
         this.isRequired = isRequired;
-        keeper =
-                new CertificateKeeper(
-                        null,
-                        () -> CertificateRequest.send(nodes, ServerRole.WORKER, names, ""),
-                        log);
+        this.keeper = keeper;
     }
 
     /** Returns the certificate, which also serves for links, or null if there is none yet. */

@@ -2,12 +2,8 @@ package io.berth.worker.control;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.berth.concurrent.BackgroundThread;
-import io.berth.control.AnyNode;
-import io.berth.control.CertificateRequest;
 import io.berth.errors.Errors;
-import io.berth.tls.CertificateKeeper;
 import io.berth.tls.IssuedCertificate;
-import io.berth.tls.ServerRole;
 import io.berth.tls.TlsServer;
 import io.berth.tls.TlsSettings;
 import io.berth.wire.NodeProof;
@@ -16,12 +12,10 @@ import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.agrona.CloseHelper;
 
@@ -46,33 +40,24 @@ public final class ThreadedControl implements AutoCloseable {
     private final TlsServer server;
 
     /** Null without TLS. */
-    private final CertificateKeeper certificate;
+    private final WorkerCertificate certificate;
 
     /**
      * Starts the service.
      *
      * @param keys returns the placement-signing key for an ID, or null; called from any thread.
-     * @param nodes issue the certificate, unless TLS is off.
-     * @param names the names in that certificate.
+     * @param keeper is null without TLS, and is closed with this service.
      */
     public ThreadedControl(
             final InetSocketAddress address,
             final LongFunction<byte[]> keys,
             final Map<String, WorkerRoute> routes,
             final TlsSettings.Mode tls,
-            final AnyNode nodes,
-            final List<String> names,
-            final Consumer<String> log)
+            final WorkerCertificate keeper)
             throws IOException {
         this.routes = Map.copyOf(routes);
         gate = new NodeGate(keys);
-        final CertificateKeeper keeper =
-                tls == TlsSettings.Mode.OFF
-                        ? null
-                        : new CertificateKeeper(
-                                null,
-                                () -> CertificateRequest.send(nodes, ServerRole.WORKER, names, ""),
-                                log);
+
         certificate = keeper;
         try {
             server =
