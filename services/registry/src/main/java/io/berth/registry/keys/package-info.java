@@ -1,0 +1,2 @@
+/** The expiry of the keys with which people and programs log in. */
+package io.berth.registry.keys;
