@@ -35,6 +35,14 @@ public final class SourceClient {
         return store.change(Operation.PUT_BROKER, broker);
     }
 
+    /**
+     * Encrypts all logins under the current master key, and returns the brokers whose login the
+     * store cannot read.
+     */
+    public List<String> resealBrokers() {
+        return List.of(Cbor.read(store.ask(Operation.RESEAL_BROKERS, null), String[].class));
+    }
+
     /** Deletes a broker. Its mappings stay, and report the problem. */
     public Outcome deleteBroker(final String name) {
         return store.change(Operation.DELETE_BROKER, null, "name", name);

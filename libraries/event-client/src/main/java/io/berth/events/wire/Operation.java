@@ -40,7 +40,8 @@ public enum Operation {
     PUT_BROKER_QUEUE,
     DELETE_BROKER_QUEUE,
     /** Like {@link #ACCEPT}, which in release 0.4 would drop the events' tenant IDs. */
-    ACCEPT_WITH_TENANT_IDS;
+    ACCEPT_WITH_TENANT_IDS,
+    RESEAL_BROKERS;
 
     /** The parameter by which a client of level 5 or above says which outcomes it can read. */
     public static final String CLIENT_LEVEL = "level";

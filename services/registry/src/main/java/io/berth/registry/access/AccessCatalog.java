@@ -9,6 +9,7 @@ import io.berth.control.front.SharedAccess;
 import io.berth.control.front.SharedKey;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
+import io.berth.registry.node.Resealing;
 import io.berth.wire.NameText;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -95,6 +96,21 @@ public final class AccessCatalog {
                         draft.revoked().put(id, key.tenant());
                     }
                 });
+    }
+
+    /** Encrypts the keys' secrets again. */
+    public void reseal(final Resealing pass) throws IOException {
+        change(
+                "encrypt-again:access-keys",
+                draft ->
+                        draft.keys()
+                                .replaceAll(
+                                        key ->
+                                                key.withSecret(
+                                                        pass.of(
+                                                                "the access key " + key,
+                                                                AccessSecrets.purpose(key),
+                                                                key.secret()))));
     }
 
     public static Optional<SharedKey> find(final SharedAccess access, final String id) {

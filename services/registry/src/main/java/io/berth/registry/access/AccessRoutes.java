@@ -13,6 +13,7 @@ import io.berth.control.front.SharedKey;
 import io.berth.control.requests.HttpActivity;
 import io.berth.control.requests.HttpQuery;
 import io.berth.node.control.ControlServer;
+import io.berth.registry.node.AcmeAccount;
 import io.berth.registry.node.OwnNode;
 import io.berth.storage.Sha256;
 import io.berth.wire.AccessList;
@@ -149,7 +150,8 @@ public final class AccessRoutes {
             final Applied applied)
             throws IOException {
         if (!poll.usesAccess()) {
-            return new FrontEndUpdate(0, poll.tag(), SharedAccess.NONE, "", seat.order, List.of());
+            return new FrontEndUpdate(
+                    0, poll.tag(), SharedAccess.NONE, "", seat.order, List.of(), "");
         }
         request.requirePrivate();
         if (applied.epoch != poll.epoch() || applied.position < poll.position()) {
@@ -179,7 +181,8 @@ public final class AccessRoutes {
                                                         || grant.covers(tenant)),
                 all.problem(),
                 seat.order,
-                List.of());
+                List.of(),
+                AcmeAccount.thumbprintIn(node.section(AcmeAccount.SECTION)));
     }
 
     /**
@@ -191,7 +194,7 @@ public final class AccessRoutes {
         if (grant == null
                 ? keys.isRequired()
                 : grant.isWithdrawn()
-                        || !grant.mayDoEverything() && !FrontEndRoster.isFrontEnd(grant)) {
+                        || !grant.mayDoEverything() && !FrontEndState.isFrontEnd(grant)) {
             throw new ControlException(
                     ControlException.REFUSED,
                     "this needs a front end's key: authorise one with 'berth keys add front-end-NAME KEY --role owner'");

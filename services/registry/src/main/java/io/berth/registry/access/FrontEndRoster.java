@@ -4,7 +4,6 @@ import io.berth.control.ControlException;
 import io.berth.control.SelfRestart;
 import io.berth.control.front.FrontEndPoll;
 import io.berth.control.requests.HttpQuery;
-import io.berth.schemas.protocol.KeyRole;
 import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
 import java.util.ArrayList;
@@ -25,7 +24,7 @@ import java.util.stream.Stream;
  * expect, so a new leader also misses those that are down. Thread-safe.
  */
 final class FrontEndRoster {
-    private static final String KEY_NAME = "front-end";
+
     private static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(2L * FrontEndPoll.WAIT_MS);
     private static final int MAX_PER_KEY = 64;
     private static final FrontEndPoll NO_POLL =
@@ -62,7 +61,7 @@ final class FrontEndRoster {
 
         /** Names it for tenants, who are not told its address. */
         String title() {
-            return name.isEmpty() ? "a front end without a key" : name;
+            return name.isEmpty() ? FrontEndState.WITHOUT_KEY : name;
         }
 
         List<HttpQuery.Question> takeQuestions() {
@@ -75,12 +74,6 @@ final class FrontEndRoster {
 
     FrontEndRoster(final LongSupplier clock) {
         this.clock = clock;
-    }
-
-    /** Only an operator names keys, so an ordinary owner cannot pose as a front end. */
-    static boolean isFrontEnd(final Grant grant) {
-        return grant.role() == KeyRole.OWNER
-                && (grant.name().equals(KEY_NAME) || grant.name().startsWith(KEY_NAME + '-'));
     }
 
     /** Records a poll from this IP address. The grant is null if the cluster needs no key. */
@@ -187,7 +180,7 @@ final class FrontEndRoster {
                             seat.poll));
         }
         for (final Grant grant : keys.grants()) {
-            if (isFrontEnd(grant)
+            if (FrontEndState.isFrontEnd(grant)
                     && !grant.isWithdrawn()
                     && all.stream().noneMatch(one -> one.name().equals(grant.name()))) {
                 all.add(

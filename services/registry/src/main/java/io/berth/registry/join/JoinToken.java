@@ -82,7 +82,7 @@ public record JoinToken(HostRole role, String fingerprint, String secret, String
     /** Returns what the cluster stores of this token. */
     public StoredToken stored(final Instant expires, final int uses) {
         return new StoredToken(
-                StoredToken.hashOf(secret), role, expires.getEpochSecond(), uses, List.of());
+                StoredToken.hashOf(secret), role, expires.getEpochSecond(), uses, List.of(), 0);
     }
 
     @Override

@@ -2,9 +2,11 @@ package io.berth.registry.join;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.catalog.TenantDocuments;
 import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
 import io.berth.json.Json;
+import io.berth.wire.NameText;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -72,6 +74,17 @@ public final class TokenLedger {
         section.set(token.id(), Json.MAPPER.valueToTree(token));
     }
 
+    public static void deleteAll(final TenantDocuments documents) throws IOException {
+        documents.change(
+                NameText.CLUSTER_TENANT,
+                SECTION,
+                section -> {
+                    final boolean hadTokens = !section.isEmpty();
+                    section.removeAll();
+                    return hadTokens ? "delete-tokens" : null;
+                });
+    }
+
     /** Returns false if no token has this ID. */
     public boolean delete(final String id) {
         return section.remove(id) != null;
@@ -120,7 +133,8 @@ public final class TokenLedger {
                         token.role(),
                         token.expires(),
                         token.uses(),
-                        Stream.concat(token.usedBy().stream(), Stream.of(host.id())).toList()));
+                        Stream.concat(token.usedBy().stream(), Stream.of(host.id())).toList(),
+                        token.keySeconds()));
         return "use-token:" + token.id() + ':' + host.address();
     }
 
