@@ -83,6 +83,8 @@
     <re2j.version>1.8</re2j.version>
     <!-- The JDK can read certificates, but has no public API that creates one. -->
     <bouncycastle.version>1.87</bouncycastle.version>
+    <!-- Public certificates: the ACME client for Java, which needs only jose4j and Bouncy Castle. -->
+    <acme4j.version>4.0.0</acme4j.version>
     <!-- Caches that evict by size and age, instead of emptying themselves when full. -->
     <caffeine.version>3.3.1</caffeine.version>
     <!-- JWT authorizers: parses tokens and keys, and checks signatures. It has no dependencies. -->
@@ -102,7 +104,7 @@
     <jqwik.version>1.9.3</jqwik.version>
     <!-- Tests: unpacks the classes of released versions, which gzip would not fit into the limit for tracked files. -->
     <xz.version>1.10</xz.version>
-    <!-- Event source mappings, and tests of the front end: AWS's own clients and signer. -->
+    <!-- Event source mappings, backups in S3, and tests of the front end: AWS's own clients and signer. -->
     <aws.sdk.version>2.59.7</aws.sdk.version>
     <!-- Tests that take long or need a quiet machine: only in profile long-tests. -->
     <excludedGroups>long</excludedGroups>

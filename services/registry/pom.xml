@@ -13,6 +13,21 @@
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>cluster-node</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>catalog</artifactId></dependency>
+    <dependency>
+      <groupId>org.shredzone.acme4j</groupId><artifactId>acme4j-client</artifactId><version>${acme4j.version}</version>
+      <exclusions><exclusion><groupId>org.bouncycastle</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId>
+      <exclusions>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <!-- The SDK's smallest HTTP client, as in the event store. -->
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId></dependency>
+    <!-- Silences these libraries, whose failures Berth reports itself. -->
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

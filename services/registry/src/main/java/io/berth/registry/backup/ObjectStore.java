@@ -1,0 +1,25 @@
+package io.berth.registry.backup;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+
+/** A flat store of named objects. A name has parts that slashes separate. Methods block. */
+interface ObjectStore extends AutoCloseable {
+    /** Bounds what a store can make a reader allocate. */
+    int MAX_BYTES = 128 << 20;
+
+    /** Creates or replaces an object, which appears whole or not at all. */
+    void put(String name, byte[] content) throws IOException;
+
+    /** Returns nothing if there is no such object. */
+    Optional<byte[]> get(String name) throws IOException;
+
+    /** Returns the lengths of the objects directly below a name, by their last parts. */
+    Map<String, Long> list(String parent) throws IOException;
+
+    void delete(String name) throws IOException;
+
+    @Override
+    void close();
+}
