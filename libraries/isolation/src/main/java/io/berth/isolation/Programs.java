@@ -2,6 +2,7 @@ package io.berth.isolation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.config.LowPorts;
 import io.berth.programs.Subprocess;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -28,6 +29,18 @@ final class Programs {
 
     private static final Duration LONGEST_RUN = Duration.ofMinutes(30);
     private static final Optional<String> SETSID = find("setsid");
+
+    /**
+     * A front end in this process may bind low ports. No function may, and bubblewrap refuses to
+     * start so.
+     */
+    private static final List<String> UNPRIVILEGED =
+            LowPorts.isInherited()
+                    ? List.of(
+                            find("setpriv").orElse("setpriv"),
+                            "--ambient-caps=-net_bind_service",
+                            "--inh-caps=-net_bind_service")
+                    : List.of();
 
     private Programs() {}
 
@@ -56,7 +69,10 @@ final class Programs {
     /** Uses a new session, so that Ctrl-C reaches only the worker, which lets its calls finish. */
     static ProcessBuilder builder(final List<String> command) {
         final ProcessBuilder builder =
-                new ProcessBuilder(Stream.concat(SETSID.stream(), command.stream()).toList());
+                new ProcessBuilder(
+                        Stream.of(UNPRIVILEGED.stream(), SETSID.stream(), command.stream())
+                                .flatMap(part -> part)
+                                .toList());
         builder.environment().clear();
         builder.environment().put("PATH", SYSTEM_PATH);
         return builder.redirectErrorStream(true);

@@ -16,7 +16,6 @@ import io.berth.control.RotationWatch;
 import io.berth.control.SelfRestart;
 import io.berth.events.EventClient;
 import io.berth.front.access.AccessLease;
-import io.berth.front.access.CertificateDirectory;
 import io.berth.front.access.ClusterAccessKeys;
 import io.berth.front.access.KeyAuthenticator;
 import io.berth.front.access.LoopbackAuthenticator;
@@ -49,7 +48,6 @@ import io.berth.front.lookup.OutageLog;
 import io.berth.front.page.HttpPage;
 import io.berth.front.page.PageRoutes;
 import io.berth.front.sts.StsRoutes;
-import io.berth.front.tls.ClusterCertificates;
 import io.berth.front.tls.HttpsCertificates;
 import io.berth.front.trace.SpanSender;
 import io.berth.front.trace.Tracer;
@@ -64,7 +62,6 @@ import io.berth.invoker.OnceInvoker;
 import io.berth.metrics.MetricsServer;
 import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
-import io.berth.tls.IssuedCertificate;
 import io.berth.tls.ServerRole;
 import io.berth.transport.EpollLoop;
 import io.berth.transport.NetworkMetrics;
@@ -73,13 +70,14 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /** A running front end: its routes, its HTTP server and its cluster clients. */
@@ -106,6 +104,11 @@ public final class FrontEnd implements Monitored, AutoCloseable {
 
     private final HttpFigures figures = new HttpFigures();
     private final TokenVerifier tokens;
+
+    /** Null without public ports. */
+    private final FrontDoor door;
+
+    private final Routes routes;
     private final LeaderFeed feed;
     private final ClusterClients cell;
     private final OnDemandClient secondClient;
@@ -137,7 +140,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
             final SharedProcess process) {
         this.settings = settings;
         this.log = log;
-        certificates = openCertificates();
+        certificates = CertificateSources.open(settings, nodes(), log);
         accessLog = settings.accessLog() == null ? null : openAccessLog();
         tokens = new TokenVerifier(settings.jwt(), System::nanoTime, Clock.systemUTC(), log);
         final ClusterHandle handle = new ClusterHandle(settings.ingress(), settings.keyFile());
@@ -156,17 +159,26 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                                 settings.accessKeys(),
                                 settings.revokedKeys())
                         : null;
+        door =
+                settings.tls().open().isOn()
+                        ? new FrontDoor(settings, cell.anyNode(), control.hosts(), log)
+                        : null;
         feed =
                 new LeaderFeed(
-                        settings, cell, clusterKeys, figures, () -> whyNotReady() == null, log);
+                        settings,
+                        cell,
+                        clusterKeys,
+                        figures,
+                        () -> whyNotReady() == null,
+                        door == null ? account -> {} : door.certificates()::onAccount,
+                        log);
         nameTenants();
         final AnyNode nodes = cell.anyNode();
         final CallNotes notes = new LoggedNotes(nodes, log);
         spans = settings.tracing().isOn() ? startSpanSender() : null;
         invoker = new RecursionGuard(toCluster(nodes), control.recursion(), notes);
-        server =
-                new HttpServer(
-                        routes(nodes, notes), gate(), settings.limits(), log, process.loops());
+        routes = routes(nodes, notes);
+        server = new HttpServer(routes, gate(), settings.limits(), log, process.loops());
         server.countIn(figures);
         server.trust(settings.proxies());
         server.forEachLoop(loop -> EpollLoop.offer(cell.calls().dutyCycle(), loop));
@@ -195,51 +207,10 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         }
     }
 
-    private HttpsCertificates openCertificates() {
-        final ServerCertificate own =
-                settings.tlsCertificate() == null
-                        ? null
-                        : new ServerCertificate(
-                                settings.tlsCertificate(), settings.tlsKey(), Clock.systemUTC());
-        if (own != null) {
-            log.accept(own.toString());
-        }
-        return new HttpsCertificates(
-                own,
-                settings.tlsDirectory() == null
-                        ? null
-                        : new CertificateDirectory(settings.tlsDirectory(), Clock.systemUTC(), log),
-                settings.tls().issued() == null ? null : certificatesOfCluster());
-    }
-
-    private ClusterCertificates certificatesOfCluster() {
-        return new ClusterCertificates(
-                settings.tls(),
-                settings.address(),
-                settings.hosts(),
-                issuer(),
-                isOfFormerCa(),
-                log);
-    }
-
-    private Predicate<IssuedCertificate> isOfFormerCa() {
-        try {
-            return nodes().trust()::isOutdated;
-        } catch (final IOException unreadable) {
-            throw new ConfigurationException(unreadable.getMessage());
-        }
-    }
-
     private AnyNode nodes() {
         return new AnyNode(
                 settings.ingress(),
                 new ClusterHandle(settings.ingress(), settings.keyFile())::identity);
-    }
-
-    private ClusterCertificates.Nodes issuer() {
-        final AnyNode nodes = nodes();
-        return (names, tenant) ->
-                CertificateRequest.send(nodes, ServerRole.FRONT_END, names, tenant);
     }
 
     private Authenticator gate() {
@@ -345,7 +316,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     private void listen() throws IOException {
         try {
             serveMetrics();
-            server.listen(settings.address());
+            bind(false);
         } catch (final IOException | ConfigurationException ex) {
             close();
             throw ex;
@@ -362,10 +333,17 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         feed.start(restart);
         Await.until(TAKEOVER_LIMIT, () -> hasLeader() && whyNotServing() == null);
         try {
-            server.listen(settings.address(), true);
+            bind(true);
         } catch (final IOException ex) {
             close();
             throw ex;
+        }
+    }
+
+    private void bind(final boolean takesOver) throws IOException {
+        server.listen(settings.address(), takesOver);
+        if (door != null) {
+            door.listen(server, routes.without("/metrics"), certificates, takesOver);
         }
     }
 
@@ -508,7 +486,11 @@ public final class FrontEnd implements Monitored, AutoCloseable {
             addFault(
                     samples, "cluster-keys", feed.lacksSecrets() || !clusterKeys.lease().isValid());
         }
-        final Optional<Instant> expiry = certificates.firstExpiry();
+        final Optional<Instant> expiry =
+                Stream.concat(
+                                certificates.firstExpiry().stream(),
+                                door == null ? Stream.empty() : door.certificates().expiries())
+                        .min(Comparator.naturalOrder());
         if (expiry.isPresent()) {
             addFault(samples, "certificate", certificates.isFaulty());
             samples.add(
@@ -561,7 +543,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         imports.close();
         care.close();
         refresher.close();
-        CloseHelper.close(rotation);
+        CloseHelper.closeAll(rotation, door);
         certificates.close();
         feed.close();
         warmUp.close();

@@ -84,6 +84,9 @@ public final class FrontEndRun {
                 created.start(restart);
             }
             frontEnd = created;
+        } catch (final FrontDoor.PortFailure problem) {
+            fail(IN_USE, problem.getMessage());
+            return;
         } catch (final IOException problem) {
             fail(
                     IN_USE,

@@ -18,6 +18,7 @@ import io.berth.front.http.HttpLimits;
 import io.berth.front.http.TrustedProxies;
 import io.berth.front.jwt.JwtSettings;
 import io.berth.front.tls.FrontTlsSettings;
+import io.berth.front.tls.PublicPorts;
 import io.berth.front.trace.TraceSettings;
 import io.berth.image.RegistrySettings;
 import io.berth.metrics.HttpAddress;
@@ -195,13 +196,26 @@ public record FrontEndSettings(
         RelaySetting.read(properties);
         properties.refuseUnknown("berth.");
         properties.warnings().forEach(warnings);
-        if (!settings.requiresAccessKeys() && !settings.address.getAddress().isLoopbackAddress()) {
+        settings.checkExposure(properties);
+        return settings;
+    }
+
+    private void checkExposure(final ProcessProperties properties) {
+        if (!requiresAccessKeys() && !address.getAddress().isLoopbackAddress()) {
             throw ProcessProperties.bad(
                     HttpAddress.KEY,
                     properties.text(HttpAddress.KEY),
                     "a loopback address, because " + ACCESS_KEYS + " is not set");
         }
-        return settings;
+        if (tls.open().isOn() && !(usesClusterAccess() && tls.issued() != null)) {
+            throw new ConfigurationException(
+                    PublicPorts.HTTPS
+                            + " needs the cluster's access keys and certificates: set "
+                            + ACCESS
+                            + "=cluster and "
+                            + FrontTlsSettings.KEY
+                            + "=cluster");
+        }
     }
 
     private static Path tlsDirectory(final ProcessProperties properties) {

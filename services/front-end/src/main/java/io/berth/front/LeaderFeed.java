@@ -50,6 +50,7 @@ final class LeaderFeed implements AutoCloseable {
     private final TenantPool answers = new TenantPool("berth-front-answers", 2);
 
     private final BooleanSupplier isReady;
+    private final Consumer<String> onAcmeAccount;
     private final Consumer<String> log;
     private final BackgroundThread thread = new BackgroundThread("berth-front-feed", 0, this::run);
     private SelfRestart restart;
@@ -67,7 +68,9 @@ final class LeaderFeed implements AutoCloseable {
             final ClusterAccessKeys keys,
             final HttpFigures figures,
             final BooleanSupplier isReady,
+            final Consumer<String> onAcmeAccount,
             final Consumer<String> log) {
+        this.onAcmeAccount = onAcmeAccount;
         this.settings = settings;
         this.cluster = cluster;
         this.keys = keys;
@@ -144,6 +147,7 @@ final class LeaderFeed implements AutoCloseable {
             if (!update.tag().equals(tag)) {
                 apply(update);
             }
+            onAcmeAccount.accept(update.acmeAccount());
             keys.lease().onCopy(contact, update.position());
             keys.lease().onContact(cluster.calls().leaderContact());
         }

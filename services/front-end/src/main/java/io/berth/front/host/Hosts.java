@@ -116,6 +116,12 @@ public final class Hosts {
                 : null;
     }
 
+    /** Returns the tenant's host of this name, unless only this machine can use it. */
+    public Optional<TenantHost> published(final String name) {
+        return Optional.ofNullable(named(name))
+                .filter(host -> host.tenant() != null && !host.isLocal());
+    }
+
     private TenantHost named(final String name) {
         if (apiHosts.contains(name)) {
             return null;

@@ -26,7 +26,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -60,7 +62,7 @@ public final class HttpServer implements AutoCloseable {
     private final RequestRouter dispatcher;
     private Function<String, CompletableFuture<SslContext>> tls;
     private ExecutorService handshakes;
-    private Channel listener;
+    private final List<Channel> listeners = new CopyOnWriteArrayList<>();
 
     /** Creates a server. {@code log} receives a message for each internal error. */
     public HttpServer(
@@ -130,6 +132,28 @@ public final class HttpServer implements AutoCloseable {
      * one replaces, so that no connection is refused between them.
      */
     public int listen(final InetSocketAddress address, final boolean takesOver) throws IOException {
+        return listen(address, takesOver, dispatcher, tls);
+    }
+
+    /**
+     * Serves other routes at another port, under the same limits. Without {@code contexts} it has
+     * no TLS, and otherwise the first port must have it too.
+     */
+    public void listenAlso(
+            final InetSocketAddress address,
+            final boolean takesOver,
+            final Routes routes,
+            final Function<String, CompletableFuture<SslContext>> contexts)
+            throws IOException {
+        listen(address, takesOver, dispatcher.with(routes, contexts != null), contexts);
+    }
+
+    private int listen(
+            final InetSocketAddress address,
+            final boolean takesOver,
+            final RequestRouter router,
+            final Function<String, CompletableFuture<SslContext>> contexts)
+            throws IOException {
         final ChannelOption<Boolean> sharesPort =
                 Epoll.isAvailable()
                         ? UnixChannelOption.SO_REUSEPORT
@@ -149,7 +173,7 @@ public final class HttpServer implements AutoCloseable {
                                 new ChannelInitializer<>() {
                                     @Override
                                     protected void initChannel(final Channel channel) {
-                                        accept(channel);
+                                        accept(channel, router, contexts);
                                     }
                                 })
                         .bind(address)
@@ -157,7 +181,8 @@ public final class HttpServer implements AutoCloseable {
         if (!bound.isSuccess()) {
             throw new IOException(bound.cause().getMessage(), bound.cause());
         }
-        listener = bound.channel();
+        final Channel listener = bound.channel();
+        listeners.add(listener);
         // Only now, so that two front ends that start on one port by mistake do not share it.
         listener.config().setOption(sharesPort, true);
         return ((InetSocketAddress) listener.localAddress()).getPort();
@@ -167,14 +192,17 @@ public final class HttpServer implements AutoCloseable {
         threads.forEach(loop -> consumer.accept((EventLoop) loop));
     }
 
-    private void accept(final Channel channel) {
+    private void accept(
+            final Channel channel,
+            final RequestRouter router,
+            final Function<String, CompletableFuture<SslContext>> contexts) {
         connections.add(channel);
         // Most connections above the limit are only accepted to be refused, so calls go first.
         accepts.maxMessagesPerRead(
                 traffic.connections.get() < limits.connections() ? ACCEPTS_PER_TURN : 1);
-        final Connection connection = new Connection(dispatcher, traffic, limits);
-        if (tls != null) {
-            channel.pipeline().addLast(new TlsDetector(tls, handshakes, connection::onTls));
+        final Connection connection = new Connection(router, traffic, limits);
+        if (contexts != null) {
+            channel.pipeline().addLast(new TlsDetector(contexts, handshakes, connection::onTls));
         }
         channel.pipeline().addLast(new BoundedDecoder(), new HttpResponseEncoder(), connection);
     }
@@ -190,15 +218,13 @@ public final class HttpServer implements AutoCloseable {
     /** Closes the port, and gives each open connection this long to end with a last response. */
     public void stopListening(final Duration limit) {
         stopKeepingAlive();
-        listener.close().awaitUninterruptibly();
+        listeners.forEach(listener -> listener.close().awaitUninterruptibly());
         Await.until(limit, connections::isEmpty);
     }
 
     /** Stops accepting requests and waits for those in flight. Returns false on timeout. */
     public boolean drain(final long limitNs) {
-        if (listener != null) {
-            listener.close().awaitUninterruptibly();
-        }
+        listeners.forEach(listener -> listener.close().awaitUninterruptibly());
 
         connections.forEach(channel -> channel.pipeline().fireUserEventTriggered(DRAIN));
         return Await.until(

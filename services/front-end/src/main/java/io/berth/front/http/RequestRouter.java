@@ -32,6 +32,16 @@ final class RequestRouter {
         this.log = log;
     }
 
+    /** Returns a router with the same log and figures, for another port. */
+    RequestRouter with(final Routes others, final boolean isForTls) {
+        final RequestRouter router = new RequestRouter(others, gate, log);
+        router.requiresTls = isForTls;
+        router.accessLog = accessLog;
+        router.counter = counter;
+        router.proxies = proxies;
+        return router;
+    }
+
     void requireTls() {
         requiresTls = true;
     }

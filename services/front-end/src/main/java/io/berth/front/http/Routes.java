@@ -48,6 +48,24 @@ public final class Routes {
         this.blocking = tenant -> blocking;
     }
 
+    private Routes(final Routes original) {
+        blocking = original.blocking;
+        routes.addAll(original.routes);
+        isForHost = original.isForHost;
+        isUnowned = original.isUnowned;
+        forHosts = original.forHosts;
+    }
+
+    /**
+     * Returns a table with the same routes and threads, but without the API's route for this path.
+     */
+    public Routes without(final String path) {
+        final Routes rest = new Routes(this);
+        rest.routes.removeIf(
+                route -> route.fixedLength() > 1 && route.matches("GET", new PathSegments(path)));
+        return rest;
+    }
+
     /**
      * Adds a route. The method {@code *} matches any method.
      *

@@ -7,10 +7,6 @@ import io.berth.front.host.Hosts;
 import io.berth.front.host.TenantHost;
 import io.berth.tls.IssuedCertificate;
 import io.berth.tls.RenewalLog;
-import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.IdentityCipherSuiteFilter;
-import io.netty.handler.ssl.JdkSslContext;
-import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
@@ -47,8 +43,9 @@ public final class ClusterCertificates implements AutoCloseable {
     private final StoredCertificates stored;
     private final RenewalLog apiLog;
     private final RenewalLog hostsLog;
-    private final Map<String, Held> held = new ConcurrentHashMap<>();
-    private final Map<String, CompletableFuture<Held>> waiting = new ConcurrentHashMap<>();
+    private final Map<String, HeldCertificate> held = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<HeldCertificate>> waiting =
+            new ConcurrentHashMap<>();
 
     /** One thread, so that invented names cannot flood the nodes. */
     private final Executor firstRequests = BackgroundThread.onDemand("berth-front-issue");
@@ -62,27 +59,6 @@ public final class ClusterCertificates implements AutoCloseable {
     /** Sends a {@link io.berth.control.CertificateRequest}. */
     public interface Nodes {
         IssuedCertificate issue(List<String> names, String tenant) throws IOException;
-    }
-
-    private record Held(IssuedCertificate issued, SslContext context) implements ServedCertificate {
-        Held(final IssuedCertificate issued) {
-            this(
-                    issued,
-                    new JdkSslContext(
-                            issued.context(),
-                            false,
-                            null,
-                            IdentityCipherSuiteFilter.INSTANCE,
-                            null,
-                            ClientAuth.NONE,
-                            null,
-                            false));
-        }
-
-        @Override
-        public X509Certificate own() {
-            return issued.own();
-        }
     }
 
     /** Loads the stored certificates, and asks the nodes in the background. */
@@ -101,8 +77,9 @@ public final class ClusterCertificates implements AutoCloseable {
         apiLog = new RenewalLog("the API", log);
         hostsLog = new RenewalLog("a tenant's hosts", log);
         stored = new StoredCertificates(settings.issued(), log);
-        stored.load(settings.internal().readAuthority())
-                .forEach((name, issued) -> held.put(name, new Held(issued)));
+        final X509Certificate authority = settings.internal().readAuthority();
+        stored.load(issued -> issued.isTrustedUnder(authority))
+                .forEach((name, issued) -> held.put(name, new HeldCertificate(issued)));
         renewer.start();
     }
 
@@ -125,12 +102,12 @@ public final class ClusterCertificates implements AutoCloseable {
                             ? ofApi()
                             : null);
         }
-        final Held known = held.get(host.name());
+        final HeldCertificate known = held.get(host.name());
         if (known != null || waiting.size() >= MAX_WAITING) {
             return CompletableFuture.completedFuture(known);
         }
-        final CompletableFuture<Held> result = new CompletableFuture<>();
-        final CompletableFuture<Held> earlier = waiting.putIfAbsent(host.name(), result);
+        final CompletableFuture<HeldCertificate> result = new CompletableFuture<>();
+        final CompletableFuture<HeldCertificate> earlier = waiting.putIfAbsent(host.name(), result);
         if (earlier != null) {
             return earlier;
         }
@@ -158,7 +135,7 @@ public final class ClusterCertificates implements AutoCloseable {
     private Stream<IssuedCertificate> inUse() {
         return held.entrySet().stream()
                 .filter(one -> one.getKey().equals(API) || hostOf(one.getKey()) != null)
-                .map(one -> one.getValue().issued);
+                .map(one -> one.getValue().issued());
     }
 
     private boolean isDue(final IssuedCertificate issued) {
@@ -181,20 +158,20 @@ public final class ClusterCertificates implements AutoCloseable {
     }
 
     private void renewApi() {
-        final Held api = held.get(API);
+        final HeldCertificate api = held.get(API);
         try {
-            if (!isApiCurrent || isDue(api.issued)) {
+            if (!isApiCurrent || isDue(api.issued())) {
                 apiLog.onIssued(hold(API, nodes.issue(ApiNames.of(address, hosts), "")));
                 isApiCurrent = true;
             }
         } catch (final IOException | RuntimeException failure) {
-            apiLog.onFailure(api == null ? null : api.issued, failure);
+            apiLog.onFailure(api == null ? null : api.issued(), failure);
         }
     }
 
     private void renewHosts() {
-        for (final Map.Entry<String, Held> one : held.entrySet()) {
-            final IssuedCertificate issued = one.getValue().issued;
+        for (final Map.Entry<String, HeldCertificate> one : held.entrySet()) {
+            final IssuedCertificate issued = one.getValue().issued();
             if (one.getKey().equals(API) || !isDue(issued)) {
                 continue;
             }
@@ -210,7 +187,7 @@ public final class ClusterCertificates implements AutoCloseable {
 
     /** Returns false if the nodes cannot issue certificates now. */
     private boolean request(final TenantHost host) {
-        final Held previous = held.get(host.name());
+        final HeldCertificate previous = held.get(host.name());
         try {
             hostsLog.onIssued(
                     hold(
@@ -220,7 +197,7 @@ public final class ClusterCertificates implements AutoCloseable {
                                     host.label() == null ? "" : host.tenant())));
         } catch (final IOException | RuntimeException failure) {
             if (!ControlException.is(failure, ControlException.NOT_FOUND)) {
-                hostsLog.onFailure(previous == null ? null : previous.issued, failure);
+                hostsLog.onFailure(previous == null ? null : previous.issued(), failure);
                 return false;
             }
             if (previous != null) {
@@ -232,7 +209,7 @@ public final class ClusterCertificates implements AutoCloseable {
 
     private IssuedCertificate hold(final String name, final IssuedCertificate issued) {
         stored.save(name, issued);
-        held.put(name, new Held(issued));
+        held.put(name, new HeldCertificate(issued));
         return issued;
     }
 

@@ -42,12 +42,28 @@ public final class HttpsCertificates implements AutoCloseable {
      * there is no certificate.
      */
     public CompletableFuture<SslContext> select(final String host) {
+        final ServedCertificate listed = ofOperator(host);
+        return listed != null || cluster == null
+                ? orDefault(listed)
+                : cluster.find(host).thenCompose(this::orDefault);
+    }
+
+    /**
+     * Like {@link #select}, for the public port, where a certificate from the ACME server precedes
+     * the cluster's.
+     */
+    public CompletableFuture<SslContext> selectPublic(
+            final String host, final AcmeCertificates acme) {
+        return ofOperator(host) != null
+                ? select(host)
+                : acme.find(host)
+                        .thenCompose(found -> found == null ? select(host) : orDefault(found));
+    }
+
+    private ServedCertificate ofOperator(final String host) {
         final ServedCertificate listed =
                 host == null || directory == null ? null : directory.find(host);
-        if (listed != null || cluster == null || own != null && own.covers(host)) {
-            return orDefault(listed);
-        }
-        return cluster.find(host).thenCompose(this::orDefault);
+        return listed == null && own != null && own.covers(host) ? own : listed;
     }
 
     private CompletableFuture<SslContext> orDefault(final ServedCertificate found) {

@@ -9,10 +9,10 @@ import io.berth.tls.IssuedCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The files that keep issued certificates across a restart. A failure is only logged, since nodes
@@ -28,8 +28,8 @@ final class StoredCertificates {
         this.log = log;
     }
 
-    /** Returns the certificates of this CA and of its successors by name. */
-    Map<String, IssuedCertificate> load(final X509Certificate authority) {
+    /** Returns the usable certificates by name. */
+    Map<String, IssuedCertificate> load(final Predicate<IssuedCertificate> isUsable) {
         final Map<String, IssuedCertificate> all = new HashMap<>();
         final String[] files = directory.toFile().list((parent, name) -> name.endsWith(SUFFIX));
         for (final String file : files == null ? new String[0] : files) {
@@ -37,7 +37,7 @@ final class StoredCertificates {
                 final IssuedCertificate stored =
                         IssuedCertificate.parse(
                                 Files.readString(directory.resolve(file), ISO_8859_1));
-                if (stored.isTrustedUnder(authority)) {
+                if (isUsable.test(stored)) {
                     all.put(
                             file.substring(0, file.length() - SUFFIX.length()).replace('_', '*'),
                             stored);

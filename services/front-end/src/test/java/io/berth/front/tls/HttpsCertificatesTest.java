@@ -124,7 +124,8 @@ class HttpsCertificatesTest {
                 new ClusterCertificates(
                         new FrontTlsSettings(
                                 new TlsSettings(TlsSettings.Mode.REQUIRED, ca),
-                                directory.resolve("issued")),
+                                directory.resolve("issued"),
+                                PublicPorts.NONE),
                         new InetSocketAddress("192.0.2.1", 9000),
                         new Hosts(
                                 List.of("apps.example"),
