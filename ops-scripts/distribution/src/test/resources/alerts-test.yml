@@ -111,6 +111,18 @@ tests:
             exp_annotations: {summary: "a has no recent backup. See its log for the cause."}
   - interval: 1m
     input_series:
+      - {series: 'berth_remote_backup_timestamp_seconds{cell="bad", instance="a"}', values: '0+0x60'}
+      - {series: 'berth_remote_backup_interval_seconds{cell="bad", instance="a"}', values: '600+0x60'}
+      - {series: 'berth_remote_backup_timestamp_seconds{cell="good", instance="a"}', values: '0+60x60'}
+      - {series: 'berth_remote_backup_interval_seconds{cell="good", instance="a"}', values: '600+0x60'}
+    alert_rule_test:
+      - alertname: BerthRemoteBackupOverdue
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad}
+            exp_annotations: {summary: "No recent backup has left the hosts. See berth backups status."}
+  - interval: 1m
+    input_series:
       - {series: 'berth_workers{cell="bad", instance="a", state="active"}', values: '0+0x60'}
       - {series: 'berth_workers{cell="good", instance="a", state="active"}', values: '1+0x60'}
     alert_rule_test:

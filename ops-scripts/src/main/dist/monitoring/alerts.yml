@@ -64,6 +64,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has no recent backup. See its log for the cause."
+      - alert: BerthRemoteBackupOverdue
+        expr: max by (cell) (time() - berth_remote_backup_timestamp_seconds > 2 * berth_remote_backup_interval_seconds)
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "No recent backup has left the hosts. See berth backups status."
       - alert: BerthNodeDamaged
         expr: berth_node_damaged == 1
         for: 2m

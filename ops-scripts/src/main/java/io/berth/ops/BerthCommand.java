@@ -7,9 +7,11 @@ import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.ops.access.AccessKeysCommand;
+import io.berth.ops.access.CertificatesCommand;
 import io.berth.ops.access.DomainsCommand;
 import io.berth.ops.apps.AppsCommand;
 import io.berth.ops.apps.DeployCommand;
+import io.berth.ops.backups.BackupsCommand;
 import io.berth.ops.cli.DurationConverter;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.Output;
@@ -88,6 +90,8 @@ import picocli.CommandLine.ParseResult;
     KeysCommand.class,
     AccessKeysCommand.class,
     DomainsCommand.class,
+    CertificatesCommand.class,
+    BackupsCommand.class,
     InvocationsCommand.class,
     InvokeCommand.class,
     EventsCommand.class,

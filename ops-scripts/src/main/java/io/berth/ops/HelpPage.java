@@ -45,6 +45,8 @@ final class HelpPage extends Help {
               keys             Create, authorise and revoke keys
               access-keys      Create, list and revoke the access keys of AWS clients
               domains          Assign custom hosts to tenants
+              certificates     Get public certificates from an ACME server
+              backups          Send encrypted backups off the hosts, and verify them
               audit            Show who changed what, and when
 
             Set up a host:
@@ -135,9 +137,13 @@ final class HelpPage extends Help {
             berth policy set --snapshot-interval 30m
             berth access-keys create shop --invoke-only --expires 90d
             berth domains assign shop.example.com shop
+            berth certificates enable --email ops@example.com --accept-terms
+            berth backups enable s3://backups/berth --endpoint https://s3.example.com --secrets login.txt
+            berth backups verify
             berth audit --since 7d --tenant shop
             berth init
             berth init --hosts 10.0.0.1,10.0.0.2,10.0.0.3 --domain apps.example.com
+            berth init --from /mnt/backups --master-key master.key
             berth join --token-file token.txt
             berth join --token-file - --replace 10.0.0.2
             berth leave 10.0.0.4 --deadline 5m

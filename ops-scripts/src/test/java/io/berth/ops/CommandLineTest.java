@@ -61,7 +61,8 @@ class CommandLineTest {
                 "tenants set t --memory-quota 256 MB --dir DIR | no local cluster",
                 "tenants set t --memory-quota 1TB | '1TB' is not a size",
                 "functions deploy md | unknown command 'deploy'; to deploy code, use 'berth run'",
-                "status | did you mean 'berth cluster status'?",
+                "status | did you mean 'berth cluster status' or 'berth backups status'?",
+                "keys expire ann 3M --dir DIR | '3M' is ambiguous",
                 "functons list | did you mean 'berth functions'?",
                 "cluster stat | unknown command 'stat'; did you mean 'berth cluster st"
             })

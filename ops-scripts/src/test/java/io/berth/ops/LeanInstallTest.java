@@ -41,6 +41,8 @@ class LeanInstallTest {
                         "keys",
                         "access-keys",
                         "domains",
+                        "certificates",
+                        "backups",
                         "audit",
                         "init",
                         "join",

@@ -104,17 +104,18 @@ public final class AccessKeysCommand {
                     AccessKey.random(tenant)
                             .restricted(limits.isInvokeOnly, limits.expires)
                             .shared(false);
+            final Optional<String> open = publicUrl();
             final long revision = add(List.of(key));
             report.putAll(describe(key));
             final Optional<FrontEndState> frontEnd = confirmFor(tenant, revision);
-            final String url = frontEnd.map(FrontEndState::url).orElse(null);
+            final String url = open.or(() -> frontEnd.map(FrontEndState::url)).orElse(null);
             export("AWS_ENDPOINT_URL", "endpoint", url);
             export("AWS_ACCESS_KEY_ID", "id", key.id());
             export("AWS_SECRET_ACCESS_KEY", "secret", key.secret());
             export(
                     "AWS_CA_BUNDLE",
                     "caBundle",
-                    frontEnd.filter(one -> one.last().certified())
+                    frontEnd.filter(one -> open.isEmpty() && one.last().certified())
                             .flatMap(one -> authorityFile())
                             .map(file -> file.toAbsolutePath().toString())
                             .orElse(null));
@@ -219,9 +220,10 @@ public final class AccessKeysCommand {
                                                     "tenant "
                                                             + tenant
                                                             + " has no access key that allows the web console: create one with 'berth access-keys create'"));
+            final Optional<FrontEndState> frontEnd = confirmFor(tenant, stored.revision());
             final String link =
-                    confirmFor(tenant, stored.revision())
-                                    .map(FrontEndState::url)
+                    publicUrl()
+                                    .or(() -> frontEnd.map(FrontEndState::url))
                                     .orElseThrow(
                                             () ->
                                                     new Failure(

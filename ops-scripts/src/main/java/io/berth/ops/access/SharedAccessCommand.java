@@ -1,6 +1,8 @@
 package io.berth.ops.access;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.catalog.Catalog;
+import io.berth.catalog.TenantDocuments;
 import io.berth.client.AdminClient;
 import io.berth.client.ClusterHandle;
 import io.berth.control.AnyNode;
@@ -14,6 +16,8 @@ import io.berth.ops.cli.ReportingCommand;
 import io.berth.registry.access.AccessCatalog;
 import io.berth.registry.access.AccessClient;
 import io.berth.registry.access.FrontEndState;
+import io.berth.registry.node.AcmeAccount;
+import io.berth.registry.node.ClusterProfile;
 import io.berth.wire.NameText;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,6 +44,7 @@ abstract class SharedAccessCommand extends ReportingCommand {
     ClusterHandle cluster;
     AccessCatalog catalog;
     AccessClient client;
+    private TenantDocuments documents;
 
     /** The command's JSON report. */
     final Map<String, Object> report = new LinkedHashMap<>();
@@ -67,12 +72,22 @@ abstract class SharedAccessCommand extends ReportingCommand {
             }
             final Catalog all = session.catalog(output::warn);
             catalog = new AccessCatalog(all.storage);
+            documents = new TenantDocuments(all.storage);
             client = new AccessClient(new AnyNode(cluster.ingress(), cluster::identity));
             handle();
         } catch (final IOException ex) {
             throw new Failure(Errors.reason(ex), ex);
         }
         writeJson(report);
+    }
+
+    /** Returns the API's URL on the public port, if a certificate from an ACME server covers it. */
+    final Optional<String> publicUrl() throws IOException {
+        final JsonNode acme = documents.read(NameText.CLUSTER_TENANT, AcmeAccount.SECTION);
+        final ClusterProfile profile = ClusterProfile.read(documents);
+        return Optional.of("https://" + profile.domain())
+                .filter(url -> profile.servesPublic())
+                .filter(url -> AcmeAccount.hasCertificate(acme, profile.domain()));
     }
 
     static void checkTenant(final String tenant) {

@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +25,7 @@ import java.util.TreeMap;
 /** The named clusters in {@code ~/.config/berth/cells}, as lines of {@code name = host:port,…}. */
 public final class ClustersFile {
     /** Begins the names that {@code berth join} gives, which end in a part of the fingerprint. */
-    public static final String JOINED = "cluster-";
+    private static final String JOINED = "cluster-";
 
     private static final String DEFAULT = "default";
     private static final String DOMAINS = "domains";
@@ -74,7 +76,7 @@ public final class ClustersFile {
         }
         final String own = cells.containsKey(value) ? value : name;
         final ClusterAddress address = address(own, cells.get(own));
-        if (own.matches(JOINED + "\\p{XDigit}{8}")) {
+        if (isJoined(own)) {
             final KnownNodes nodes = KnownNodes.of(address.ingress());
             nodes.onChange(() -> follow(own, nodes));
         }
@@ -145,6 +147,43 @@ public final class ClustersFile {
                     .orElse("");
         } catch (final IOException ex) {
             throw new UserError("cannot read " + domains + ": " + Errors.reason(ex), ex);
+        }
+    }
+
+    /**
+     * Returns a joined cluster's name, which stays when its CA is replaced, because all its CAs
+     * have one subject.
+     */
+    public String nameOf(final X509Certificate authority) {
+        return read().entrySet().stream()
+                .filter(cell -> isJoined(cell.getKey()) && hasSubjectOf(cell.getValue(), authority))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(
+                        JOINED
+                                + HexFormat.of()
+                                        .formatHex(
+                                                ClusterTls.fingerprint(authority),
+                                                0,
+                                                Integer.BYTES));
+    }
+
+    private static boolean isJoined(final String name) {
+        return name.matches(JOINED + "\\p{XDigit}{8}");
+    }
+
+    private static boolean hasSubjectOf(final String ingress, final X509Certificate authority) {
+        try {
+            return ClusterTls.of(IngressEndpoints.addresses(ingress))
+                    .authorityFile()
+                    .map(saved -> new TlsSettings(TlsSettings.Mode.REQUIRED, saved).readAuthority())
+                    .filter(
+                            saved ->
+                                    saved.getSubjectX500Principal()
+                                            .equals(authority.getSubjectX500Principal()))
+                    .isPresent();
+        } catch (final ConfigurationException | IllegalArgumentException unreadable) {
+            return false;
         }
     }
 

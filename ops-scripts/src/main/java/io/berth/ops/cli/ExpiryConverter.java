@@ -42,4 +42,16 @@ public final class ExpiryConverter implements ITypeConverter<Instant> {
             default -> Duration.ofDays(number);
         };
     }
+
+    /** For a key that can never be added again once it has expired. */
+    public static final class OfKey implements ITypeConverter<Instant> {
+        @Override
+        public Instant convert(final String written) {
+            if (written.strip().matches("\\d+ *M")) {
+                throw new TypeConversionException(
+                        "'" + written + "' is ambiguous: write minutes as 3m, and months as 90d");
+            }
+            return new ExpiryConverter().convert(written);
+        }
+    }
 }

@@ -57,6 +57,8 @@ import picocli.CommandLine.Option;
     ClusterCommand.RestoreCommand.class,
     ClusterCommand.RaiseEpochCommand.class,
     ResizeCommand.class,
+    RotateCommand.OfAuthority.class,
+    RotateCommand.OfDataKey.class,
     HelpCommand.class
 })
 public final class ClusterCommand {
@@ -297,6 +299,8 @@ public final class ClusterCommand {
                 final Map<String, Object> report =
                         ClusterBackup.verify(
                                 verified.isEmpty() ? target : Path.of(verified), out::println);
+                BackupKey.needed(verified.isEmpty() ? target : Path.of(verified))
+                        .ifPresent(out::println);
                 if (target == null) {
                     writeJson(report);
                 }

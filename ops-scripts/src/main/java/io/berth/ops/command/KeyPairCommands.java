@@ -1,32 +1,44 @@
 package io.berth.ops.command;
 
+import io.berth.catalog.TenantDocuments;
+import io.berth.client.AdminClient;
 import io.berth.client.AdminKeys;
 import io.berth.client.transport.KeyFinder;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeStartException;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.ExpiryConverter;
 import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.local.LocalFrontEnds;
 import io.berth.ops.output.TextTable;
+import io.berth.registry.keys.KeyExpiries;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
 import io.berth.wire.Identity;
 import io.berth.wire.KeyOrder;
 import io.berth.wire.PublicKey;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 /** The subcommands of {@code berth keys}. */
 final class KeyPairCommands {
@@ -47,13 +59,14 @@ final class KeyPairCommands {
         return value.name().toLowerCase(Locale.ROOT);
     }
 
-    private static Map<String, Object> report(final Grant grant) {
+    private static Map<String, Object> report(final Grant grant, final Instant expires) {
         final Map<String, Object> report = new LinkedHashMap<>();
         report.put("name", grant.name());
         report.put("role", word(grant.role()));
         report.put("tenants", grant.tenants());
         report.put("state", word(grant.state()));
         report.put("publicKey", grant.key().toString());
+        report.put("expires", expires == null ? null : expires.toString());
         return report;
     }
 
@@ -87,6 +100,72 @@ final class KeyPairCommands {
         }
     }
 
+    private static void setExpiry(
+            final AdminSession cell, final String name, final PublicKey key, final Instant time) {
+        cell.requireLevel(KeyExpiries.FEATURE_LEVEL, "a key's expiry");
+        try {
+            KeyExpiries.set(
+                    new TenantDocuments(cell.catalog(warning -> {}).storage), name, key, time);
+        } catch (final IOException ex) {
+            throw new Failure(Errors.reason(ex), ex);
+        }
+    }
+
+    /** The option of the commands that give a holder a key. */
+    static final class ExpiryOption {
+        @Option(
+                names = "--expires",
+                paramLabel = "TIME",
+                converter = ExpiryConverter.OfKey.class,
+                description =
+                        "When the cluster revokes the key: a duration such as 90d, a date or a time (default: never).")
+        private Instant time;
+    }
+
+    @Command(
+            name = "expire",
+            description =
+                    "Sets or removes the time at which the cluster revokes a holder's current key.")
+    static final class ExpireCommand extends AdminCommand implements ChangesCluster {
+        @Parameters(index = "0", paramLabel = "NAME", description = "Name of the key's holder.")
+        private String name;
+
+        @Parameters(
+                index = "1",
+                paramLabel = "TIME",
+                description = "A duration such as 90d, a date, a time, or never.")
+        private String text;
+
+        private Instant time;
+
+        @Override
+        void check() {
+            try {
+                time =
+                        text.strip().equalsIgnoreCase("never")
+                                ? null
+                                : new ExpiryConverter.OfKey().convert(text);
+            } catch (final TypeConversionException ex) {
+                throw new UserError(ex.getMessage(), ex);
+            }
+        }
+
+        @Override
+        Map<String, ?> ask(final AdminSession cell) {
+            final Grant grant = cell.listKeys().list().current(name);
+            if (grant == null || grant.role() == KeyRole.NODE) {
+                throw new Failure(
+                        "no key that can expire has the name " + name + ": see 'berth keys list'");
+            }
+            setExpiry(cell, name, grant.key(), time);
+            out.println(
+                    "the key of "
+                            + name
+                            + (time == null ? " does not expire" : " expires at " + time));
+            return report(grant, time);
+        }
+    }
+
     /** A command that changes the keys of one holder. */
     abstract static class HolderCommand extends AdminCommand implements ChangesCluster {
         @Parameters(
@@ -96,6 +175,11 @@ final class KeyPairCommands {
         String name;
 
         abstract KeyOrder order();
+
+        /** Returns when the order's key expires, or null to leave that as it is. */
+        Instant expires() {
+            return null;
+        }
 
         /** Returns the message to print after the change. */
         abstract String outcome();
@@ -107,12 +191,18 @@ final class KeyPairCommands {
 
         @Override
         final Map<String, ?> ask(final AdminSession cell) {
-            final boolean isRequired = cell.listKeys().list().isRequired();
+            final AccessList list = cell.listKeys().list();
+            final boolean isRequired = list.isRequired();
             if (order().tenants().lines().anyMatch(Grant.ALL_TENANTS::equals)) {
                 cell.requireLevel(Grant.ALL_TENANTS_LEVEL, "--all-tenants");
             }
+            if (expires() != null) {
+                // The expiry comes first, so that no interruption leaves the key without one.
+                given(() -> order().applyTo(list));
+                setExpiry(cell, name, PublicKey.parse(order().key()), expires());
+            }
             cell.changeKeys(order());
-            out.println(outcome());
+            out.println(outcome() + (expires() == null ? "" : "; the key expires at " + expires()));
             if (!isRequired) {
                 out.println(
                         "the cluster still accepts sessions without a key: 'berth keys require' stops that");
@@ -154,6 +244,13 @@ final class KeyPairCommands {
                 description =
                         "The caller or owner may access all present and future tenants, as a front end usually should.")
         private boolean hasAllTenants;
+
+        @Mixin private ExpiryOption expiry;
+
+        @Override
+        Instant expires() {
+            return expiry.time;
+        }
 
         private Grant grant() {
             if (hasAllTenants && !tenants.contains(Grant.ALL_TENANTS)) {
@@ -199,6 +296,13 @@ final class KeyPairCommands {
         @Parameters(index = "1", paramLabel = "KEY", description = KEY)
         private String key;
 
+        @Mixin private ExpiryOption expiry;
+
+        @Override
+        Instant expires() {
+            return expiry.time;
+        }
+
         @Override
         KeyOrder order() {
             return KeyOrder.rotate(name, PublicKey.parse(key));
@@ -243,12 +347,16 @@ final class KeyPairCommands {
         Map<String, ?> ask(final AdminSession cell) {
             final AdminKeys.Listing listing = cell.listKeys();
             final AccessList list = listing.list();
+            final Map<String, Instant> expiries = expiries(cell);
+            final Function<Grant, Instant> expiry =
+                    grant -> grant.isWithdrawn() ? null : expiries.get(grant.key().toString());
             TextTable.of(list.grants())
                     .column("NAME", Grant::name)
                     .column("ROLE", grant -> word(grant.role()))
                     .column("TENANTS", grant -> String.join(",", grant.tenants()))
                     .column("STATE", grant -> word(grant.state()))
                     .column("KEY", Grant::key)
+                    .column("EXPIRES", grant -> Objects.toString(expiry.apply(grant), ""))
                     .print(out);
             out.println(
                     list.isRequired()
@@ -261,7 +369,21 @@ final class KeyPairCommands {
                     "sessionsWithoutKey",
                     listing.sessionsWithoutKey(),
                     "keys",
-                    list.grants().stream().map(KeyPairCommands::report).toList());
+                    list.grants().stream()
+                            .map(grant -> report(grant, expiry.apply(grant)))
+                            .toList());
+        }
+
+        /** The list must also work where the nodes' TCP ports are closed. */
+        private Map<String, Instant> expiries(final AdminSession cell) {
+            try {
+                return cell.ask(AdminClient::featureLevel) < KeyExpiries.FEATURE_LEVEL
+                        ? Map.of()
+                        : KeyExpiries.read(new TenantDocuments(catalog(cell).storage));
+            } catch (final IOException ex) {
+                output.warn("cannot read when the keys expire: " + Errors.reason(ex));
+                return Map.of();
+            }
         }
     }
 

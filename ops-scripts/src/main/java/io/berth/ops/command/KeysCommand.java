@@ -33,6 +33,7 @@ import picocli.CommandLine.Parameters;
     KeyPairCommands.AddCommand.class,
     KeyPairCommands.ListCommand.class,
     KeyPairCommands.RotateCommand.class,
+    KeyPairCommands.ExpireCommand.class,
     KeyPairCommands.WithdrawCommand.class,
     KeyPairCommands.RequireCommand.class
 })

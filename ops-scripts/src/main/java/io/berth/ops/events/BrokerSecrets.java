@@ -17,13 +17,16 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
 
-/** Reads the file with a broker's login. Its messages never quote the file. */
-final class BrokerSecrets {
+/**
+ * Reads the file with the login for a broker or for a store of backups. Its messages never quote
+ * the file.
+ */
+public final class BrokerSecrets {
     private static final int MAX_BYTES = 64 << 10;
 
     private BrokerSecrets() {}
 
-    static Map<String, String> read(final Path file, final Broker.Kind kind) {
+    public static Map<String, String> read(final Path file, final Broker.Kind kind) {
         try {
             final List<String> lines = TextFile.lines(file, MAX_BYTES);
             return kind == Broker.Kind.SQS ? ofSqs(file, lines) : ofKafka(file, lines);
@@ -46,9 +49,9 @@ final class BrokerSecrets {
                 settings.stream().filter(line -> line.startsWith("[")).count() <= 1,
                 "--secrets: "
                         + file
-                        + " has several profiles; copy the one for the broker into a file of its own");
-        final Map<String, String> all = new HashMap<>();
-        SettingsFile.read(settings, warning -> {})
+                        + " has several profiles; copy the one that you need into a file of its own");
+        final Map<String, String> all = new HashMap<>(ofConsole(settings));
+        SettingsFile.read(all.isEmpty() ? settings : List.of(), warning -> {})
                 .forEach((key, value) -> all.put(key.toLowerCase(Locale.ROOT), value));
         Checks.check(
                 !all.containsKey("aws_session_token"),
@@ -63,6 +66,27 @@ final class BrokerSecrets {
             login.put(key, all.get(key));
         }
         return login;
+    }
+
+    /** Reads the CSV file of AWS's console, and returns nothing for any other. */
+    private static Map<String, String> ofConsole(final List<String> lines) {
+        final List<List<String>> rows =
+                lines.stream()
+                        .filter(line -> !line.isEmpty())
+                        .map(line -> List.of(line.replace("\"", "").split(" *[,;] *", -1)))
+                        .toList();
+        if (rows.size() != 2 || rows.get(0).size() != rows.get(1).size()) {
+            return Map.of();
+        }
+        final int id = rows.get(0).indexOf("Access key ID");
+        final int secret = rows.get(0).indexOf("Secret access key");
+        return id < 0 || secret < 0
+                ? Map.of()
+                : Map.of(
+                        Broker.KEY_ID,
+                        rows.get(1).get(id),
+                        Broker.SECRET_KEY,
+                        rows.get(1).get(secret));
     }
 
     /** Follows Kafka's tools, for which quotes and '#' are part of a value. */

@@ -36,7 +36,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +67,12 @@ abstract class HostCommand extends WritingCommand implements RunsCommands {
             description =
                     "On a new host, run the front end in a process of its own instead of in the worker's. Calls are slower, but one crash does not end both.")
     private boolean separate;
+
+    @Option(
+            names = "--public",
+            description =
+                    "Let the front end also serve all of this host's addresses on the ports 443 and 80. Hosts that join after 'init --public' do so too.")
+    boolean servesPublic;
 
     @Mixin private WorkerOptions worker;
 
@@ -145,9 +150,15 @@ abstract class HostCommand extends WritingCommand implements RunsCommands {
                 roles.contains(HostRole.WORKER),
                 roles.contains(HostRole.FRONT_END),
                 links);
+        if (servesPublic && roles.contains(HostRole.FRONT_END)) {
+            out.printf("%nOpen to the public: TCP 443 and 80.%n");
+        }
         out.println();
         final HostSetup setup = new HostSetup(berth, output, roles, address, links);
         setup.prepare(nodes, authority, worker.arguments(), separate);
+        if (servesPublic && roles.contains(HostRole.FRONT_END)) {
+            setup.servePublic();
+        }
         return setup;
     }
 
@@ -260,17 +271,17 @@ abstract class HostCommand extends WritingCommand implements RunsCommands {
                 authority,
                 cluster.linkSettings().isRequired());
         if (roles.contains(HostRole.OPERATOR)) {
-            final String name =
-                    ClustersFile.JOINED
-                            + HexFormat.of()
-                                    .formatHex(ClusterTls.fingerprint(authority), 0, Integer.BYTES);
+            final ClustersFile clusters = new ClustersFile(System.getenv());
+            final String name = clusters.nameOf(authority);
+
             final boolean isDefault =
-                    new ClustersFile(System.getenv())
-                            .put(
-                                    name,
-                                    ingress,
-                                    cluster.domain().isEmpty()
-                                            ? ""
+                    clusters.put(
+                            name,
+                            ingress,
+                            cluster.domain().isEmpty()
+                                    ? ""
+                                    : cluster.servesPublic()
+                                            ? "https://" + cluster.domain()
                                             : HostSetup.urlOf(cluster.domain()));
             out.printf(
                     "Your berth commands now reach this cluster%s. HTTPS clients must trust %s%n",

@@ -45,7 +45,7 @@ final class HostFiles {
 
     private HostFiles() {}
 
-    private static Path nodeDirectory() {
+    static Path nodeDirectory() {
         return Path.of(HostService.NODE.stored("berth.node.dir", "/var/lib/berth/node"));
     }
 
@@ -145,12 +145,17 @@ final class HostFiles {
         return identities;
     }
 
-    /** Throws if the host belongs to a cluster that does not have this certificate. */
+    /**
+     * Throws if the host belongs to a cluster that does not have this certificate. All CAs of a
+     * cluster have one name.
+     */
     static void requireNoOtherCluster(final String authority) throws IOException {
         final Path file = ServiceUser.SETTINGS.resolve(AUTHORITY);
         final boolean isOwn =
                 Files.exists(file)
-                        ? certificate(Files.readString(file)).equals(certificate(authority))
+                        ? certificate(Files.readString(file))
+                                .getSubjectX500Principal()
+                                .equals(certificate(authority).getSubjectX500Principal())
                         : Stream.of(HostService.values())
                                 .allMatch(
                                         service ->
@@ -175,7 +180,8 @@ final class HostFiles {
         }
     }
 
-    static void writeAuthority(final Path directory, final String pem, final LinkSettings links)
+    static void writeAuthority(
+            final Path directory, final String pem, final LinkSettings links, final Output output)
             throws IOException {
         HostSettings.makeDirectories(directory);
         DurableFiles.write(
@@ -183,6 +189,8 @@ final class HostFiles {
                 ClusterTls.textOf(certificate(pem), links.isRequired()).getBytes(UTF_8));
         Files.setPosixFilePermissions(
                 directory.resolve(AUTHORITY), PosixFilePermissions.fromString("rw-r--r--"));
+        // The services write the next CA into it.
+        SetUpCommand.serviceUser(output).give(directory.resolve(AUTHORITY));
     }
 
     static void writeMasterKey(final Path file, final MasterKey key, final Output output)

@@ -3,11 +3,16 @@ package io.berth.ops.join;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.config.AddressList;
+import io.berth.config.IngressEndpoints;
 import io.berth.config.RelaySetting;
 import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.front.FrontEndSettings;
+import io.berth.front.tls.FrontTlsSettings;
+import io.berth.front.tls.PublicPorts;
 import io.berth.isolation.ServiceEndpoints;
 import io.berth.metrics.HttpAddress;
+import io.berth.node.member.MemberEndpoints;
 import io.berth.ops.cli.Output;
 import io.berth.ops.cli.RunsCommands;
 import io.berth.ops.install.HostSettings;
@@ -20,8 +25,10 @@ import io.berth.wire.Identity;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -78,7 +85,7 @@ final class HostSetup {
             throws IOException {
         final String common = " --update --nodes " + String.join(",", nodes);
         if (!services.isEmpty()) {
-            HostFiles.writeAuthority(ServiceUser.SETTINGS, authority, links);
+            HostFiles.writeAuthority(ServiceUser.SETTINGS, authority, links, output);
         }
         if (roles.contains(HostRole.NODE)
                 && (!HostFiles.hasFixedNodes() || !HostFiles.formerAddresses().isEmpty())) {
@@ -117,6 +124,41 @@ final class HostSetup {
             if (service != HostService.FRONT_END && !ServiceManager.isRunning(service)) {
                 examine(service);
             }
+        }
+    }
+
+    /** Gives the front end its public ports, unless it has others, and the right to bind them. */
+    void servePublic() throws IOException {
+        final HostSettings settings = new HostSettings(HostService.FRONT_END.file());
+        for (final String key : List.of(FrontTlsSettings.KEY, FrontEndSettings.ACCESS)) {
+            // The file must stay valid if the command ends before the services start.
+            if (!settings.set(key, null, "cluster").equalsIgnoreCase("cluster")) {
+                output.warn(
+                        "this front end gets no public ports, which need %s=cluster in %s"
+                                .formatted(key, HostService.FRONT_END.file()));
+                return;
+            }
+        }
+        if (settings.stored(PublicPorts.HTTPS) == null) {
+            requireFree(443);
+            requireFree(80);
+
+            settings.set(PublicPorts.HTTPS, "0.0.0.0:443", null);
+            settings.set(PublicPorts.HTTP, null, "0.0.0.0:80");
+            settings.write(draft -> {});
+        }
+        ServiceManager.allowLowPorts(
+                services.stream().filter(service -> service.role != HostRole.NODE).toList());
+    }
+
+    private static void requireFree(final int port) {
+        try {
+            new ServerSocket(port).close();
+        } catch (final IOException taken) {
+            throw new UserError(
+                    "--public needs TCP port %s (%s): stop the program that has it, or set %s to another address"
+                            .formatted(port, taken.getMessage(), PublicPorts.HTTPS),
+                    taken);
         }
     }
 
@@ -222,7 +264,9 @@ final class HostSetup {
             } else if (service == HostService.WORKER && !frontEnd.isEmpty()) {
                 settings.set(
                         ServiceEndpoints.FRONT_END,
-                        moved(service, ServiceEndpoints.FRONT_END, urlOf(frontEnd)),
+                        pointsAtAFormerNode()
+                                ? urlOf(frontEnd)
+                                : moved(service, ServiceEndpoints.FRONT_END, urlOf(frontEnd)),
                         null);
             }
             settings.write(draft -> {});
@@ -264,6 +308,24 @@ final class HostSetup {
         return formers.stream().anyMatch(former -> stored.equals(usual.replace(address, former)))
                 ? usual
                 : stored;
+    }
+
+    /**
+     * Returns whether the worker has the default endpoint of a node's host that a restore or
+     * replacement has removed.
+     */
+    private boolean pointsAtAFormerNode() {
+        final Set<String> former =
+                frontEndsAt(before.get(HostService.WORKER).get(FrontEndSettings.INGRESS));
+        former.removeAll(frontEndsAt(HostService.WORKER.stored(FrontEndSettings.INGRESS, null)));
+        return former.contains(HostService.WORKER.stored(ServiceEndpoints.FRONT_END, ""));
+    }
+
+    private static Set<String> frontEndsAt(final String ingress) {
+        return Stream.ofNullable(ingress)
+                .flatMap(nodes -> IngressEndpoints.addresses(nodes).stream())
+                .map(node -> urlOf(MemberEndpoints.host(node)))
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     static String urlOf(final String host) {

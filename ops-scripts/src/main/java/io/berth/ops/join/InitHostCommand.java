@@ -16,6 +16,7 @@ import io.berth.ops.cli.Checks;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.output.Choices;
 import io.berth.ops.setup.SetUpCommand;
+import io.berth.registry.backup.BackupIndex;
 import io.berth.registry.join.Applicant;
 import io.berth.registry.join.HostRole;
 import io.berth.registry.join.JoinMessages;
@@ -46,6 +47,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code berth init}. */
@@ -79,16 +81,19 @@ public final class InitHostCommand extends HostCommand {
                     "Whether calls and Raft logs travel over TLS: required, optional or off. Choose off only for a private network, or for the profile low-latency (default: required for a new cluster).")
     private String links;
 
+    @Mixin private RestoreOptions restore;
+
     @Override
     void setUp() throws IOException {
         final Set<HostRole> roles = roles(HostRole.NODE);
         Checks.check(
                 roles.contains(HostRole.NODE),
                 "--roles must include node on a cluster's first host");
-        final String given = givenDomain();
+
         final MasterKeyFile stored = new MasterKeyFile(HostFiles.masterKey());
-        final MasterKey master = stored.exists() ? stored.get() : MasterKey.generate();
-        final String authority = PemFile.format(master.authority());
+        final Optional<MasterKey> ofBackup = restore.masterKey();
+        final MasterKey master = newest(ofBackup, stored);
+        final String authority = PemFile.format(master.trusted());
         HostFiles.requireNoOtherCluster(authority);
         final List<HostAddress> nodes = nodes();
         final HostAddress self = selfAmong(nodes);
@@ -97,19 +102,28 @@ public final class InitHostCommand extends HostCommand {
         final byte[] fingerprint = ClusterTls.fingerprint(master.authority());
         final List<HostAddress> others = nodes.stream().filter(node -> !node.isHere()).toList();
         requireNoRunningCluster(others, self, fingerprint);
+        final Optional<BackupIndex.Origin> origin = restore.origin(output);
+        final String given =
+                domain == null ? origin.map(BackupIndex.Origin::domain).orElse("") : givenDomain();
+        servesPublic |= origin.filter(BackupIndex.Origin::servesPublic).isPresent();
+        if (links == null && origin.isPresent()) {
+            links = origin.get().links();
+        }
         final LinkSettings chosen = links(others, fingerprint);
         HostFiles.writeMasterKey(HostFiles.masterKey(), master, output);
         final String former = leaveFormerAddress(nodes, roles);
-        prepare(
+        final HostSetup setup =
+                prepare(
                         roles,
                         address,
                         nodes.stream().map(HostAddress::toString).toList(),
                         authority,
-                        chosen)
-                .start(
-                        given.isEmpty() ? JoinMessages.DEFAULT_DOMAIN : given,
-                        domain != null,
-                        roles.contains(HostRole.FRONT_END) ? address : "");
+                        chosen);
+        restore.restore(output);
+        setup.start(
+                given.isEmpty() ? JoinMessages.DEFAULT_DOMAIN : given,
+                domain != null,
+                roles.contains(HostRole.FRONT_END) ? address : "");
 
         final Applicant host = Applicant.of(address, "", former, HostFiles.identities(roles));
         final Function<List<StoredToken>, Admission> register =
@@ -118,7 +132,12 @@ public final class InitHostCommand extends HostCommand {
                             master.seal(
                                     JoinMessages.INIT,
                                     new String(
-                                            Json.bytes(new Founding(given, List.of(host), tokens)),
+                                            Json.bytes(
+                                                    new Founding(
+                                                            given,
+                                                            servesPublic,
+                                                            List.of(host),
+                                                            tokens)),
                                             UTF_8));
                     return await(
                             () ->
@@ -136,6 +155,18 @@ public final class InitHostCommand extends HostCommand {
         finish(roles, cluster, () -> cluster);
 
         printTokens(nodes, self, fingerprint, cluster, register);
+    }
+
+    /** A rotation may have followed a restore that is repeated. */
+    private static MasterKey newest(final Optional<MasterKey> ofBackup, final MasterKeyFile stored)
+            throws IOException {
+        if (!stored.exists()) {
+            return ofBackup.isPresent() ? ofBackup.get() : MasterKey.generate();
+        }
+        final MasterKey own = stored.get();
+        return ofBackup.filter(
+                        key -> key.version() > own.version() || !key.isOfCluster(own.authority()))
+                .orElse(own);
     }
 
     private void printTokens(
@@ -216,9 +247,7 @@ public final class InitHostCommand extends HostCommand {
     }
 
     private String givenDomain() {
-        return domain == null
-                ? ""
-                : HostNames.normalized(domain.strip().replaceFirst("^(\\*\\.)+", ""));
+        return HostNames.normalized(domain.strip().replaceFirst("^(\\*\\.)+", ""));
     }
 
     /**
@@ -271,7 +300,7 @@ public final class InitHostCommand extends HostCommand {
     }
 
     /** After a reinstallation, nothing on this host shows that the others still run its cluster. */
-    private static void requireNoRunningCluster(
+    private void requireNoRunningCluster(
             final List<HostAddress> nodes, final HostAddress self, final byte[] fingerprint) {
         if (HostFiles.hasFixedNodes()) {
             return;
@@ -283,6 +312,10 @@ public final class InitHostCommand extends HostCommand {
                 others.foreign().isEmpty(),
                 "a cluster with another master key runs at %s: to take this host's place in it, run 'berth token create --role node' there and 'berth join --replace %s TOKEN' here"
                         .formatted(String.join(", ", others.foreign()), self.host()));
+        Checks.check(
+                others.own().isEmpty() || !restore.isPending(),
+                "this cluster still runs at %s: restore only on empty hosts, or take this host's place in it with 'berth join --replace'"
+                        .formatted(String.join(", ", others.own())));
         Checks.check(
                 others.plain().isEmpty(),
                 "a cluster without TLS runs at %s: stop it, or set this host up with 'berth node init' as the others were"

@@ -91,6 +91,10 @@ public final class JoinHostCommand extends HostCommand {
         if (!HostService.of(roles).isEmpty()) {
             HostFiles.requireNoOtherCluster(offer.authority());
         }
+        if (roles.contains(HostRole.NODE)) {
+            RestoreOptions.requireNoOtherData(offer.restore());
+        }
+        servesPublic |= offer.servesPublic();
         final HostSetup setup =
                 prepare(
                         roles,
@@ -103,12 +107,38 @@ public final class JoinHostCommand extends HostCommand {
         if (roles.contains(HostRole.NODE)) {
             HostFiles.writeMasterKey(
                     HostFiles.masterKey(), MasterKey.parse(cluster.masterKey()), output);
+            fetchBackup(cluster);
         }
         if (!cluster.replacement().isEmpty()) {
             NodeMoves.install(HostService.NODE.file(), cluster.replacement());
         }
         setup.start(cluster.domain(), false, cluster.frontEnd());
         finish(roles, cluster, () -> apply(JoinMessages.CHECK));
+        if (replace != null) {
+            out.println(
+                    "The old host's disk has the master key. Unless you have erased it, run 'berth cluster rotate-ca' and then 'berth cluster rotate-master-key'.");
+        }
+    }
+
+    /**
+     * If the other hosts have started the cluster meanwhile, the node gets its state from the
+     * leader.
+     */
+    private void fetchBackup(final Admission cluster) throws IOException {
+        final MasterKey master = MasterKey.parse(cluster.masterKey());
+        final ControlChannel first =
+                ControlChannel.pinned(
+                        IngressEndpoints.addresses(token.ingress()).get(0),
+                        HexFormat.of().parseHex(token.fingerprint()));
+        await(
+                () -> {
+                    RestoreOptions.fetch(
+                            cluster.restore().isEmpty() ? "" : apply(JoinMessages.CHECK).restore(),
+                            first,
+                            master,
+                            output);
+                    return first;
+                });
     }
 
     /** A host that is set up keeps its mode, because an operator may be changing the cluster's. */

@@ -48,11 +48,13 @@ public final class MasterKeyCommand extends WritingCommand {
 
             HostFiles.writeAuthority(
                     directory,
-                    PemFile.format(key.authority()),
-                    TlsSettings.read(ProcessProperties.load(config)).links());
+                    PemFile.format(key.trusted()),
+                    TlsSettings.read(ProcessProperties.load(config)).links(),
+                    output);
             out.printf(
-                    "%s the master key. All nodes need the same one, and all hosts need %s%n%s%n",
+                    "%s the master key with the ID %s. All nodes need the same one, and all hosts need %s%n%s%n",
                     isNew ? "Created" : "Kept",
+                    key.id(),
                     directory.resolve(HostFiles.AUTHORITY),
                     HostFiles.adviceOn(file));
         } catch (final IOException | ConfigurationException ex) {

@@ -3,11 +3,13 @@ package io.berth.ops.join;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.concurrent.Await;
+import io.berth.ops.install.HostSettings;
 import io.berth.storage.PrivateFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +77,26 @@ final class ServiceManager {
                         PrivateFiles.createFile(pidFile(service), "rw-r--r--"),
                         builder.start().pid() + "\n");
             }
+        }
+    }
+
+    /**
+     * Lets services bind ports below 1024 from their next start. Without systemd, berth-service
+     * does that.
+     */
+    static void allowLowPorts(final List<HostService> services) throws IOException {
+        if (hasSystemd()) {
+            for (final HostService service : services) {
+                final Path directory =
+                        Path.of("/etc/systemd/system", service.unit() + ".service.d");
+                HostSettings.makeDirectories(directory);
+                final Path file =
+                        Files.writeString(
+                                directory.resolve("public.conf"),
+                                "[Service]\nAmbientCapabilities=CAP_NET_BIND_SERVICE\n");
+                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+            }
+            run(List.of("systemctl", "daemon-reload"));
         }
     }
 

@@ -7,14 +7,18 @@ import io.berth.errors.Failure;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ConnectOptions;
+import io.berth.ops.cli.DurationConverter;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.cli.Subcommands;
 import io.berth.ops.output.TextTable;
+import io.berth.registry.join.HostRole;
 import io.berth.registry.join.JoinMessages;
 import io.berth.registry.join.JoinToken;
 import io.berth.registry.join.StoredToken;
 import io.berth.registry.join.TokenLedger;
+import io.berth.registry.keys.KeyExpiries;
+import io.berth.text.Amounts;
 import io.berth.wire.Grant;
 import io.berth.wire.NameText;
 import java.io.IOException;
@@ -56,6 +60,10 @@ public final class TokenCommand {
 
         abstract Object use(TenantDocuments documents) throws IOException;
 
+        int level() {
+            return Grant.ALL_TENANTS_LEVEL;
+        }
+
         @Override
         protected final boolean jsonReplacesText() {
             return true;
@@ -64,7 +72,7 @@ public final class TokenCommand {
         @Override
         protected final void execute() {
             try (AdminSession cluster = connection.connect()) {
-                cluster.requireLevel(Grant.ALL_TENANTS_LEVEL, "a token");
+                cluster.requireLevel(level(), "a token");
                 writeJson(use(new TenantDocuments(cluster.catalog(output::warn).storage)));
             } catch (final IOException ex) {
                 throw new Failure(Errors.reason(ex), ex);
@@ -80,6 +88,7 @@ public final class TokenCommand {
             })
     static final class Create extends LedgerCommand {
         private static final Duration LONGEST = Duration.ofDays(365);
+        private static final int MAX_KEY_DAYS = 3_650;
 
         @Option(
                 names = "--role",
@@ -93,6 +102,7 @@ public final class TokenCommand {
                 names = "--valid",
                 paramLabel = "DURATION",
                 defaultValue = "1h",
+                converter = DurationConverter.OfDelay.class,
                 description =
                         "How long the token is valid, up to 365d (default: ${DEFAULT-VALUE}).")
         private Duration valid;
@@ -105,12 +115,31 @@ public final class TokenCommand {
                         "How many hosts may join with it, up to 1000 (default: ${DEFAULT-VALUE}).")
         private int uses;
 
+        @Option(
+                names = "--key-valid",
+                converter = DurationConverter.OfDelay.class,
+                paramLabel = "DURATION",
+                description =
+                        "For the role operator: the cluster revokes each key this long after it has joined (default: never).")
+        private Duration keyValid;
+
+        @Override
+        int level() {
+            return keyValid == null ? super.level() : KeyExpiries.FEATURE_LEVEL;
+        }
+
         @Override
         Object use(final TenantDocuments documents) throws IOException {
             Checks.range("--uses", uses, 1, StoredToken.MAX_USES);
             Checks.check(
                     valid.toSeconds() > 0 && valid.compareTo(LONGEST) <= 0,
                     "--valid is 1s to 365d");
+            Checks.check(
+                    keyValid == null
+                            || keyValid.toSeconds() > 0
+                                    && keyValid.toDays() <= MAX_KEY_DAYS
+                                    && HostCommand.role("--role", role) == HostRole.OPERATOR,
+                    "--key-valid is 1s to 3650d, and applies only to --role operator");
             Checks.check(
                     !connection.isLocal(),
                     "no host can join a local cluster: create a cluster with 'berth init'");
@@ -127,7 +156,9 @@ public final class TokenCommand {
                             HostCommand.role("--role", role),
                             cluster.text("fingerprint"),
                             cluster.text("ingress"));
-            final StoredToken stored = token.stored(Instant.now().plus(valid), uses);
+            final StoredToken stored =
+                    token.stored(Instant.now().plus(valid), uses)
+                            .withKeysValidFor(keyValid == null ? Duration.ZERO : keyValid);
             nameCell(connection.name());
             documents.change(
                     NameText.CLUSTER_TENANT,
@@ -140,6 +171,12 @@ public final class TokenCommand {
                     "Run 'berth join' with this token on up to %s host(s) before %s:"
                             .formatted(uses, stored.expiry()));
             out.println(token.text());
+            if (keyValid != null) {
+                output.tell(
+                        "The key of each operator expires "
+                                + Amounts.duration(keyValid.toNanos())
+                                + " after it has joined.");
+            }
             final Map<String, Object> report = report(stored);
             report.put("token", token.text());
             return report;

@@ -4,6 +4,7 @@ import io.berth.authority.MasterKeyFile;
 import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
 import io.berth.code.FileTrees;
+import io.berth.node.storage.BackupManifest;
 import io.berth.node.storage.Checkpoints;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
@@ -73,6 +74,15 @@ public final class NodeFiles {
         }
         DurableFiles.sync(to);
         return bytes;
+    }
+
+    /** Copies a backup with its manifest, and with the event store's part if it has one. */
+    public static void copyBackup(final Path from, final Path to) throws IOException {
+        copy(from, to);
+        Files.copy(from.resolve(BackupManifest.FILE), to.resolve(BackupManifest.FILE));
+        if (BackupManifest.isIn(from.resolve("events"))) {
+            copyBackup(from.resolve("events"), to.resolve("events"));
+        }
     }
 
     /** Copies the code files that the target lacks, and returns the bytes copied. */
@@ -177,6 +187,22 @@ public final class NodeFiles {
             }
         }
         Files.createFile(makeForOwner(cluster).resolve(COPY_MARK));
+    }
+
+    /** Removes a restored state on which the node has never run. */
+    public static void discardRestore(final Path data) throws IOException {
+        if (isUnusedCopy(data.resolve("cluster"))) {
+            for (final String part :
+                    List.of(
+                            "restored-epoch",
+                            "restored-position",
+                            "archive",
+                            CodeStore.DIRECTORY,
+                            Checkpoints.DIRECTORY,
+                            "cluster")) {
+                FileTrees.delete(data.resolve(part));
+            }
+        }
     }
 
     /** Detects a copy that no node has started on: Aeron would have left a mark file. */

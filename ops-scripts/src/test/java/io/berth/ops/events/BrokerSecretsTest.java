@@ -26,6 +26,8 @@ class BrokerSecretsTest {
     @ValueSource(
             strings = {
                 "aws_access_key_id=id\naws_secret_access_key=a/b+c",
+                "\uFEFFAccess key ID,Secret access key\r\nid,a/b+c\r\n",
+                "User name;Access key ID;Secret access key\n\"ann\";\"id\";\"a/b+c\"\n\n",
                 "\uFEFF[default]\r\naws_access_key_id = id \r\naws_secret_access_key = a/b+c\r\nregion = x\r\n",
                 "export AWS_ACCESS_KEY_ID=\"id\"\nexport AWS_SECRET_ACCESS_KEY='a/b+c'\n"
             })

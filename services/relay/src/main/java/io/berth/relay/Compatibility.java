@@ -4,6 +4,7 @@ import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
 import io.berth.config.ResponsePorts;
 import io.berth.front.BerthFrontEnd;
+import io.berth.front.tls.PublicPorts;
 import io.berth.tls.LinkSettings;
 import io.berth.tls.TlsSettings;
 import java.io.File;
@@ -27,6 +28,7 @@ final class Compatibility {
     private final TlsSettings tls;
     private final LinkSettings links;
     private final ResponsePorts ports;
+    private final PublicPorts open;
 
     Compatibility(final Path settings) {
         final ProcessProperties properties = ProcessProperties.load(settings);
@@ -34,6 +36,7 @@ final class Compatibility {
         tls = given.isOn() ? given : TlsSettings.OFF;
         links = given.links();
         ports = ResponsePorts.read(properties);
+        open = PublicPorts.read(properties);
     }
 
     private static String build() {
@@ -73,6 +76,10 @@ final class Compatibility {
         }
         try {
             final Compatibility other = new Compatibility(settings);
+            if (!other.open.areAllowed()) {
+                return Optional.of(
+                        "the worker may not bind its public ports until it is restarted with CAP_NET_BIND_SERVICE");
+            }
             if (tls.mode() != other.tls.mode()) {
                 return differs(TlsSettings.KEY);
             }

@@ -79,6 +79,12 @@ final class BrokerLogins {
         }
     }
 
+    /** Returns whether a login is encrypted, but not under the current master key. */
+    boolean isOutdated(final Broker stored) throws IOException {
+        return stored.hasSealedLogin()
+                && !masterKey.get().isCurrent(stored.secrets().get(Broker.SEALED));
+    }
+
     private static String purposeOf(final Broker broker) {
         return "broker " + broker.name();
     }

@@ -12,6 +12,7 @@ import io.berth.events.sources.PollerSupervisor;
 import io.berth.events.state.Command;
 import io.berth.events.wire.Operation;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -35,6 +36,7 @@ final class SourceRoutes {
                             routes.logins().seal(body(request, Broker.class), routes.level());
                     return routes.change(List.of(new Command.PutBroker(stored)));
                 });
+        routes.add(Operation.RESEAL_BROKERS, this::reseal);
         routes.add(
                 Operation.DELETE_BROKER,
                 request -> {
@@ -78,6 +80,28 @@ final class SourceRoutes {
                                 List.of(
                                         new Command.DeleteMapping(
                                                 ownTenant(request), body(request, UUID.class)))));
+    }
+
+    private List<String> reseal(final ControlRequest request) throws IOException {
+        request.requireOperator();
+        final List<String> unreadable = new ArrayList<>();
+        for (final Broker stored : routes.look(leader -> leader.view.brokers())) {
+            if (!routes.logins().isOutdated(stored)) {
+                continue;
+            }
+            final Broker open = routes.logins().open(stored);
+            if (open.hasSealedLogin()) {
+                unreadable.add(stored.name());
+                continue;
+            }
+            final Command put = new Command.PutBroker(routes.logins().seal(open, routes.level()));
+            routes.changeEach(
+                    leader ->
+                            leader.view.brokers().contains(stored)
+                                    ? List.of(leader.append(put))
+                                    : List.of());
+        }
+        return unreadable;
     }
 
     /** A tenant sees neither the brokers of others nor who shares its own. */

@@ -14,16 +14,21 @@ import io.berth.registry.access.FrontEndState;
 import io.berth.registry.join.JoinMessages.Admission;
 import io.berth.registry.join.JoinMessages.Application;
 import io.berth.registry.join.JoinMessages.Founding;
+import io.berth.registry.keys.KeyExpiries;
 import io.berth.registry.moves.NodeMoves;
+import io.berth.registry.node.ClusterProfile;
 import io.berth.registry.node.OwnNode;
+import io.berth.schemas.protocol.WorkerState;
 import io.berth.tls.LinkSettings;
 import io.berth.tls.PemFile;
 import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
+import io.berth.wire.KeyOrder;
 import io.berth.wire.NameText;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -34,8 +39,6 @@ import java.util.stream.Collectors;
  * be repeated. A new cluster's first node decides alone until there is a leader. Thread-safe.
  */
 final class Admissions {
-    private static final String SETTINGS = "settings";
-    private static final String DOMAIN = "domain";
 
     /**
      * The key that makes a new cluster require keys. {@code berth init} discards its private half.
@@ -47,12 +50,14 @@ final class Admissions {
 
     private final OwnNode node;
     private final FoundingFile file;
+    private final Restoration restoration;
 
     /** Whether the node has started with a log, from an earlier run, a restore or a resize. */
     private final boolean hadData;
 
-    Admissions(final OwnNode node) {
+    Admissions(final OwnNode node, final Restoration restoration) {
         this.node = node;
+        this.restoration = restoration;
         file = new FoundingFile(node.configuration().nodeDir());
         hadData = Membership.hasData(node.configuration().nodeDir());
     }
@@ -65,7 +70,8 @@ final class Admissions {
             return node.withLeader(
                     (leader, documents) -> {
                         final KeyPlan keys = store(request, leader, documents);
-                        return admission(host, nodes(), List.of(), domainIn(documents), keys);
+                        return admission(
+                                host, nodes(), List.of(), ClusterProfile.read(documents), keys);
                     });
         }
         final TokenLedger tokens = file.tokens();
@@ -75,6 +81,7 @@ final class Admissions {
         final Founding next =
                 new Founding(
                         (request.domain().isEmpty() ? file.read() : request).domain(),
+                        request.servesPublic() || file.read().servesPublic(),
                         file.hostsWith(host, hosts()),
                         tokens.all());
         final Admission admission = admission(host, next);
@@ -83,12 +90,16 @@ final class Admissions {
     }
 
     private boolean hasHadLeader() {
-        return node.hasState() || hadData;
+        return (node.hasState() || hadData) && !restoration.hasOldKeys();
     }
 
     /** Moves what was decided without a leader into the cluster. */
     synchronized void publish() throws IOException {
-        if (file.exists()) {
+        if (file.exists() && restoration.hasOldKeys()) {
+            node.withLeader(this::takeOverRestored);
+            restoration.onKeysReplaced();
+            file.delete();
+        } else if (file.exists()) {
             node.withLeader(
                     (leader, documents) -> {
                         final KeyPlan keys =
@@ -101,21 +112,59 @@ final class Admissions {
         }
     }
 
+    private KeyPlan takeOverRestored(final AdminClient leader, final TenantDocuments documents)
+            throws IOException {
+        final Founding founding = file.read();
+        Restoration.reset(leader, documents);
+        // A backup in a directory does not tell the command its domain.
+        final String domain =
+                founding.domain().equals(JoinMessages.DEFAULT_DOMAIN) ? "" : founding.domain();
+        final KeyPlan keys =
+                store(
+                        new Founding(
+                                domain,
+                                founding.servesPublic(),
+                                founding.hosts(),
+                                founding.tokens()),
+                        leader,
+                        documents);
+        leader.keys().change(KeyOrder.require(true));
+        for (final KeyOrder order :
+                Restoration.revocations(leader.keys().list().list(), founding.hosts())) {
+            leader.keys().change(order);
+            node.log().accept("revoked the key " + order.name() + " of the backup");
+        }
+        // Their calls would otherwise hold slots, although the old hosts are gone.
+        leader.listWorkers().stream()
+                .filter(worker -> worker.state() == WorkerState.DEAD)
+                .forEach(worker -> leader.forgetWorker(worker.name()));
+        return keys;
+    }
+
     private static KeyPlan store(
             final Founding founding, final AdminClient leader, final TenantDocuments documents)
             throws IOException {
         final KeyPlan keys = plan(leader.keys().list().list(), founding);
         documents.change(
                 NameText.CLUSTER_TENANT,
-                SETTINGS,
+                ClusterProfile.SECTION,
                 section -> {
                     // A single node may lead before the first request of its host arrives.
-                    final String stored = section.path(DOMAIN).asText();
-                    final String kept = stored.isEmpty() ? JoinMessages.DEFAULT_DOMAIN : stored;
-                    final String domain = founding.domain().isEmpty() ? kept : founding.domain();
-                    section.put(DOMAIN, domain);
-                    return domain.equals(stored) ? null : "set-domain";
+                    final ClusterProfile stored = ClusterProfile.in(section);
+                    final String kept =
+                            stored.domain().isEmpty()
+                                    ? JoinMessages.DEFAULT_DOMAIN
+                                    : stored.domain();
+                    final ClusterProfile next =
+                            new ClusterProfile(
+                                    founding.domain().isEmpty() ? kept : founding.domain(),
+                                    founding.servesPublic() || stored.servesPublic());
+                    next.writeTo(section);
+                    return next.equals(stored)
+                            ? null
+                            : next.domain().equals(stored.domain()) ? "serve-public" : "set-domain";
                 });
+
         documents.change(
                 NameText.CLUSTER_TENANT,
                 TokenLedger.SECTION,
@@ -181,7 +230,11 @@ final class Admissions {
             memberOf(host);
         }
         final Founding next =
-                new Founding(file.read().domain(), file.hostsWith(host, hosts()), tokens.all());
+                new Founding(
+                        file.read().domain(),
+                        file.read().servesPublic(),
+                        file.hostsWith(host, hosts()),
+                        tokens.all());
         final Admission admission = admission(host, next);
         if (isCheck) {
             return admission;
@@ -197,8 +250,11 @@ final class Admissions {
             final TenantDocuments documents)
             throws IOException {
         final Applicant host = request.host();
-        new TokenLedger(documents.read(NameText.CLUSTER_TENANT, TokenLedger.SECTION), Instant.now())
-                .check(request.secret(), host);
+        final StoredToken token =
+                new TokenLedger(
+                                documents.read(NameText.CLUSTER_TENANT, TokenLedger.SECTION),
+                                Instant.now())
+                        .check(request.secret(), host);
         final AccessList list = leader.keys().list().list();
         final MemberEndpoints replaced = host.has(HostRole.NODE) ? replacedBy(host, list) : null;
         final KeyPlan keys = new KeyPlan(list).admit(host, replaced != null);
@@ -209,7 +265,8 @@ final class Admissions {
                     nodes.indexOf(replaced.ingress()),
                     host.address() + ':' + MemberEndpoints.port(replaced.ingress()));
         }
-        final Admission admission = admission(host, nodes, List.of(), domainIn(documents), keys);
+        final Admission admission =
+                admission(host, nodes, List.of(), ClusterProfile.read(documents), keys);
         if (isCheck) {
             return admission;
         }
@@ -217,6 +274,17 @@ final class Admissions {
                 NameText.CLUSTER_TENANT,
                 TokenLedger.SECTION,
                 section -> new TokenLedger(section, Instant.now()).spend(request.secret(), host));
+        for (final Grant grant : host.grants()) {
+            if (token.keySeconds() > 0 && list.find(grant.key()) == null) {
+                KeyExpiries.set(
+                        documents,
+                        grant.name(),
+                        grant.key(),
+                        Instant.now()
+                                .plusSeconds(token.keySeconds())
+                                .truncatedTo(ChronoUnit.SECONDS));
+            }
+        }
         keys.orders().forEach(leader.keys()::change);
         return withSecrets(
                 host,
@@ -271,10 +339,6 @@ final class Admissions {
         return found.get(0);
     }
 
-    private static String domainIn(final TenantDocuments documents) throws IOException {
-        return documents.read(NameText.CLUSTER_TENANT, SETTINGS).path(DOMAIN).asText();
-    }
-
     private List<String> nodes() {
         return IngressEndpoints.addresses(node.configuration().ingress());
     }
@@ -289,27 +353,29 @@ final class Admissions {
                 .filter(one -> one.has(HostRole.NODE))
                 .forEach(one -> missing.remove(one.address()));
         return admission(
-                host, nodes(), missing, founding.domain(), plan(AccessList.OPEN, founding));
+                host, nodes(), missing, founding.profile(), plan(AccessList.OPEN, founding));
     }
 
     private Admission admission(
             final Applicant host,
             final List<String> nodes,
             final List<String> missing,
-            final String domain,
+            final ClusterProfile profile,
             final KeyPlan keys)
             throws IOException {
         final LinkSettings links = node.configuration().access().tls().links();
         return new Admission(
                 nodes,
                 missing,
-                PemFile.format(node.masterKey().get().authority()),
-                domain,
+                PemFile.format(node.masterKey().get().trusted()),
+                profile.domain(),
                 host.has(HostRole.FRONT_END) ? host.address() : keys.frontEnd(connectedFrontEnds()),
                 "",
                 "",
                 links.modeName(),
-                links.except().toString());
+                links.except().toString(),
+                profile.servesPublic(),
+                restoration.id());
     }
 
     /** Returns the names of their keys, or none if no leader tells. */
@@ -343,7 +409,9 @@ final class Admissions {
                 host.has(HostRole.NODE) ? node.masterKey().get().text() : "",
                 replacement,
                 open.links(),
-                open.exceptions());
+                open.exceptions(),
+                open.servesPublic(),
+                open.restore());
     }
 
     private static ControlException refusal(final String reason) {

@@ -29,7 +29,7 @@ final class FoundingFile {
     Founding read() throws IOException {
         return exists()
                 ? ControlJson.read(Files.readAllBytes(file), Founding.class)
-                : new Founding(JoinMessages.DEFAULT_DOMAIN, List.of(), List.of());
+                : new Founding(JoinMessages.DEFAULT_DOMAIN, false, List.of(), List.of());
     }
 
     TokenLedger tokens() throws IOException {

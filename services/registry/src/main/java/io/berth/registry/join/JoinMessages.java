@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.berth.control.ControlException;
+import io.berth.registry.node.ClusterProfile;
 import io.berth.tls.LinkSettings;
 import io.berth.wire.Identity;
 import java.util.List;
@@ -30,6 +31,12 @@ public final class JoinMessages {
      */
     public static final String JOIN = "/join/join";
 
+    /**
+     * Takes any text that is sealed with the master key, and returns the backup from which a new
+     * cluster starts.
+     */
+    public static final String BACKUP = "/join/backup";
+
     /** Returns the fields {@code fingerprint} and {@code ingress} for a new token. */
     public static final String CLUSTER = "/join/cluster";
 
@@ -49,7 +56,12 @@ public final class JoinMessages {
      * What the first host knows of a new cluster until there is a leader. In a request, an empty
      * domain changes nothing.
      */
-    public record Founding(String domain, List<Applicant> hosts, List<StoredToken> tokens) {}
+    public record Founding(
+            String domain, boolean servesPublic, List<Applicant> hosts, List<StoredToken> tokens) {
+        ClusterProfile profile() {
+            return new ClusterProfile(domain, servesPublic);
+        }
+    }
 
     /**
      * A host's request.
@@ -97,6 +109,7 @@ public final class JoinMessages {
      * @param replacement what a node that replaces another must install.
      * @param links the node's value of {@code berth.links}. Release 0.4 sends none.
      * @param exceptions its value of {@code berth.links.except}, which every node needs.
+     * @param restore the ID of the restore whose backup a node must get from the first host.
      */
     public record Admission(
             List<String> nodes,
@@ -107,7 +120,9 @@ public final class JoinMessages {
             String masterKey,
             String replacement,
             @JsonSetter(nulls = Nulls.AS_EMPTY) String links,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) String exceptions) {
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String exceptions,
+            boolean servesPublic,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String restore) {
         public LinkSettings linkSettings() {
             return LinkSettings.ofPeer(links, exceptions);
         }

@@ -23,16 +23,19 @@ public final class JoinRoutes implements AutoCloseable {
 
     private final OwnNode node;
     private final Admissions admissions;
+    private final Restoration restoration;
     private final BackgroundThread publisher =
             new BackgroundThread("berth-founding", 0, this::publish);
 
     public JoinRoutes(final OwnNode node, final ControlServer control) {
         this.node = node;
-        admissions = new Admissions(node);
+        restoration = new Restoration(node.configuration().nodeDir());
+        admissions = new Admissions(node, restoration);
         // The host has no key yet. It proves that it has a token or the master key instead.
         control.openRoute(JoinMessages.INIT, this::init);
         control.openRoute(JoinMessages.CHECK, request -> join(request, true));
         control.openRoute(JoinMessages.JOIN, request -> join(request, false));
+        control.openRoute(JoinMessages.BACKUP, this::sendBackup);
         control.route(JoinMessages.CLUSTER, this::describe);
         control.route(JoinMessages.TRIAL, new TrialCall(node));
         publisher.start();
@@ -43,8 +46,20 @@ public final class JoinRoutes implements AutoCloseable {
         final String json =
                 node.masterKey()
                         .get()
-                        .open(JoinMessages.INIT, new String(request.body(MAX_BYTES), UTF_8));
+                        .openCurrent(JoinMessages.INIT, new String(request.body(MAX_BYTES), UTF_8));
         request.answerJson(admissions.init(ControlJson.read(json.getBytes(UTF_8), Founding.class)));
+    }
+
+    private void sendBackup(final ControlRequest request) throws IOException {
+        request.requirePrivate();
+        node.masterKey()
+                .get()
+                .openCurrent(JoinMessages.BACKUP, new String(request.body(MAX_BYTES), UTF_8));
+        if (!restoration.hasOldKeys()) {
+            throw new ControlException(
+                    ControlException.NOT_FOUND, "it has no backup for other hosts");
+        }
+        restoration.send(request.stream());
     }
 
     private void join(final ControlRequest request, final boolean isCheck) throws IOException {
@@ -90,14 +105,18 @@ public final class JoinRoutes implements AutoCloseable {
             try {
                 if (node.hasState()) {
                     admissions.publish();
-                    return;
+                    if (restoration.finish(node)) {
+                        return;
+                    }
                 }
             } catch (final IOException | RuntimeException ex) {
                 if (!reported.equals(Errors.reason(ex))) {
                     reported = Errors.reason(ex);
                     node.log()
                             .accept(
-                                    "the keys of the first hosts are not authorised yet: "
+                                    (restoration.awaitsEvents()
+                                                    ? "the restored events do not run yet: "
+                                                    : "the keys of the first hosts are not authorised yet: ")
                                             + reported);
                 }
             }

@@ -33,7 +33,9 @@ final class KeyPlan {
                 throw refusal(
                         "the key of "
                                 + known.name()
-                                + " was revoked: delete its file, and join with a new token");
+                                + " was revoked: delete its file (usually "
+                                + usualFileOf(grant)
+                                + "), and join with a new token");
             }
             if (retired.remove(grant.name()) && list.current(grant.name()) != null) {
                 takeOver(grant);
@@ -113,5 +115,13 @@ final class KeyPlan {
 
     private static ControlException refusal(final String reason) {
         return new ControlException(ControlException.REFUSED, reason);
+    }
+
+    private static String usualFileOf(final Grant grant) {
+        return switch (grant.role()) {
+            case WORKER -> "/var/lib/berth/worker/worker.key";
+            case OWNER -> "/var/lib/berth/front-end/front-end.key";
+            default -> "~/.config/berth/key";
+        };
     }
 }

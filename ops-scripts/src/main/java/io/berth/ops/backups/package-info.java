@@ -1,0 +1,2 @@
+/** The commands for backups outside the hosts. */
+package io.berth.ops.backups;
