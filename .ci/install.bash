@@ -22,6 +22,8 @@ mkdir -p "$tools"
   # The tests of builds run these. Debian has no uv, its Gradle is too old for this JDK, and its Poetry cannot export a lock.
   from_conda builders-1 "uv go gradle" uv=0.12.21 go-nocgo=1.26.3 gradle=9.3.1
   from_conda poetry-2.5.1 poetry poetry=2.5.1 poetry-plugin-export=1.10.0
+  # The S3-compatible server for backups. Debian has none.
+  from_conda seaweedfs-4.18 weed seaweedfs=4.18
 } &
 conda=$!
 PATH=$PATH:$tools
@@ -34,7 +36,7 @@ declare -A package_of=(
   [black]=black [flake8]=flake8 [mypy]=mypy [shfmt]=shfmt [shellcheck]=shellcheck [adduser]=adduser [git]=git [pgrep]=procps
   [cargo]=cargo [jq]=jq [make]=make [mvn]=maven ['/usr/bin/pip3']=python3-pip [pipenv]=pipenv
   [buildah]=buildah [skopeo]=skopeo [umoci]=umoci ['docker-registry']=docker-registry [htpasswd]=apache2-utils [openssl]=openssl
-  ['qemu-system-x86_64']=qemu-system-x86 ['mkfs.erofs']=erofs-utils [mmdebstrap]=mmdebstrap
+  ['qemu-system-x86_64']=qemu-system-x86 ['mkfs.erofs']=erofs-utils [mmdebstrap]=mmdebstrap [pebble]=pebble [keepalived]=keepalived
 )
 missing=()
 for program in "${!package_of[@]}"; do

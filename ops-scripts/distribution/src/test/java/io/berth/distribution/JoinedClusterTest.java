@@ -240,7 +240,7 @@ class JoinedClusterTest {
         final List<String> survivors = processes();
         operator.run(
                 accessKey
-                        + "(AWS_EC2_METADATA_DISABLED=true /usr/bin/python3 traffic.py https://10.0.0.2:9000 https://10.0.0.3:9000; touch ended) >traffic 2>&1 &");
+                        + ": >traffic; (AWS_EC2_METADATA_DISABLED=true /usr/bin/python3 traffic.py https://10.0.0.2:9000 https://10.0.0.3:9000; touch ended) >traffic 2>&1 &");
         operator.await("tail -n 30 traffic | grep -c ' ok$'", "30");
         final double deathS = System.currentTimeMillis() / 1e3;
         hosts.get(0).close();
@@ -393,7 +393,10 @@ class JoinedClusterTest {
     private void joinThroughNat(
             final TestHost server, final TestHost worker, final String workersToken) {
         final String join =
-                "berth join " + find(server.run("berth token create --role operator"), TOKEN);
+                "berth join "
+                        + find(
+                                server.run("berth token create --role operator --key-valid 365d"),
+                                TOKEN);
         assertFinds(
                 operator.run(1, join + " --wait 1s"),
                 "sees this host as 10.0.0.3, and UDP does not work through NAT");
@@ -411,6 +414,7 @@ class JoinedClusterTest {
         setUp(worker, "berth join " + workersToken, false);
         assertFinds(operator.run(join), RAN, "behind NAT and uses only links");
         operator.run(1, "grep -r berth.links .config");
+        assertFinds(server.run("berth keys list"), "operator-.* \\d{4}-\\d\\d-\\d\\dT");
         server.run(
                 "nft insert rule ip t in ip saddr 10.0.0.2 tcp dport 20115 drop; nft insert rule ip t in ip saddr 10.0.0.2 udp dport 20110 drop");
         assertFinds(
@@ -433,17 +437,8 @@ class JoinedClusterTest {
         stopServices(operator);
         operator.run("rm -r /etc/berth /var/lib/berth .config");
 
-        guide = operator.run("cat /usr/share/doc/berth/docs/operate/recovery.md");
-        operator.run(step("install -D"));
-        setUp(operator, "berth init", true);
-        stopServices(operator);
-        operator.run(step("berth cluster restore").replace("DIR", "backup"));
-        keepRunning(operator, "node events");
-        operator.await(
-                step("berth cluster raise-epoch").replace(" N ", " 2 ") + "; echo succeeded",
-                "succeeded");
-        operator.await(step("berth events resume") + "; echo succeeded", "succeeded");
-        assertFinds(setUp(operator, step("berth init"), true), RAN);
+        assertFinds(setUp(operator, "berth init --from backup --master-key master.key", true), RAN);
+
         stopServices(operator);
         operator.run("dpkg --purge berth");
         operator.install();

@@ -65,7 +65,7 @@ class SystemdTest {
                         directory,
                         Map.of("new", Installation.DEB),
                         "archive_classes new; install_package new; lengthen_timeouts")) {
-            final String printed = guest.run("berth init --wait 30m");
+            final String printed = guest.run("berth init --public --wait 30m");
             assertFinds(printed, "The cluster is ready");
             assertLacks(printed, "sandbox /tmp");
             guest.run("berth access-keys create >access");
@@ -73,11 +73,15 @@ class SystemdTest {
             guest.run(
                     "berth functions create probe --code /test/probe.py --secret PASSWORD=password");
             assertEquals("\"swordfish\"", guest.run("call probe variable PASSWORD"));
+            // The units protect the file system, and a rotation needs their exceptions.
+            assertLacks(guest.run("berth cluster rotate-ca --wait 5m"), "warning");
+            assertLacks(guest.run("berth cluster rotate-master-key --wait 5m"), "warning");
 
             guest.reboot();
 
             assertEquals(ALL, guest.run("await_ready; running"));
             assertEquals("active", guest.run("systemctl is-active berth.target"));
+            assertEquals("308", guest.run("curl -s -w %{http_code} http://10.0.2.15/"));
             assertEquals("\"swordfish\"", guest.run("call probe variable PASSWORD"));
             assertFinds(guest.run("call probe space"), DEFAULT_TMP);
         }
