@@ -1,5 +1,6 @@
 package io.berth.authority;
 
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -153,5 +154,15 @@ class MasterKeyTest {
 
         assertEquals(next.text(), Files.readString(file));
         assertFalse(Files.exists(journal));
+    }
+
+    @Test
+    void shouldSayThatAFileIsNotText(@TempDir final Path home) throws IOException {
+        final Path file =
+                Files.write(home.resolve("master.key"), new byte[] {'a', (byte) 0xff, 0, 0, 0});
+
+        assertHas(
+                assertThrows(IOException.class, new MasterKeyFile(file)::get).getMessage(),
+                "it is not text in UTF-8");
     }
 }

@@ -1,5 +1,6 @@
 package io.berth.errors;
 
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
@@ -23,6 +24,9 @@ public final class Errors {
         }
         if (failure instanceof DirectoryNotEmptyException) {
             return failure.getMessage() + " is not empty";
+        }
+        if (failure instanceof CharacterCodingException) {
+            return "it is not text in UTF-8";
         }
         final String message = failure.getMessage();
         if (message == null || message.isBlank()) {
