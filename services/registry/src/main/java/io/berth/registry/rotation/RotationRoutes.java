@@ -42,9 +42,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/**
- * Serves {@link RotationMessages}. No response has the master key.
- */
+/** Serves {@link RotationMessages}. No response has the master key. */
 public final class RotationRoutes {
     private static final String PURPOSE = "next master key";
     private static final int MAX_REPORT_BYTES = 4 << 10;
