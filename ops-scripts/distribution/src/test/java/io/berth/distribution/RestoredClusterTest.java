@@ -92,6 +92,7 @@ class RestoredClusterTest {
                 "PAUSED",
                 "apps.example.com");
         assertFalse(operator.run("berth workers list").contains("DEAD"));
+        assertEquals("3", operator.run("berth audit | grep -c forget-worker").strip());
         assertFalse(operator.run("berth backups take").contains("PAUSED"));
         assertFinds(
                 cluster.server(4)

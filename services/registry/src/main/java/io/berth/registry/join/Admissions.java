@@ -18,7 +18,6 @@ import io.berth.registry.keys.KeyExpiries;
 import io.berth.registry.moves.NodeMoves;
 import io.berth.registry.node.ClusterProfile;
 import io.berth.registry.node.OwnNode;
-import io.berth.schemas.protocol.WorkerState;
 import io.berth.tls.LinkSettings;
 import io.berth.tls.PemFile;
 import io.berth.wire.AccessList;
@@ -134,10 +133,6 @@ final class Admissions {
             leader.keys().change(order);
             node.log().accept("revoked the key " + order.name() + " of the backup");
         }
-        // Their calls would otherwise hold slots, although the old hosts are gone.
-        leader.listWorkers().stream()
-                .filter(worker -> worker.state() == WorkerState.DEAD)
-                .forEach(worker -> leader.forgetWorker(worker.name()));
         return keys;
     }
 

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
@@ -39,6 +40,7 @@ public final class Restoration {
     private static final String PAUSED_EVENTS = "paused-events";
 
     private static final String END = "end";
+    private static final long POLL_NS = 10_000_000L;
 
     private final Path directory;
 
@@ -88,10 +90,22 @@ public final class Restoration {
             if (reason != RejectReason.NONE) {
                 throw new IOException("the cluster epoch was not raised: " + reason);
             }
+            forgetWorkers(leader);
         }
         // The cluster refuses every change until its epoch is raised.
         BackupPlan.pause(documents);
         TokenLedger.deleteAll(documents);
+    }
+
+    /**
+     * The bookings of the old hosts' workers would otherwise hold their slots for minutes. The
+     * cluster refuses to forget a new worker, which is connected.
+     */
+    private static void forgetWorkers(final AdminClient leader) {
+        while (leader.cellEpoch().raising()) {
+            LockSupport.parkNanos(POLL_NS);
+        }
+        leader.listWorkers().forEach(worker -> leader.forgetWorker(worker.name()));
     }
 
     /** Plans to revoke the keys on the disks of all hosts but these. */
