@@ -41,12 +41,14 @@ class InstalledClusterTest {
     /** Only a function in a process has it, and this cluster's are synthetic. */
     private static final String PEAK_MEMORY = "berth_function_peak_memory_bytes";
 
-    /** Only a front end has them. Its own tests check them. */
+    /** These need a front end or backups outside the hosts, whose own tests check them. */
     private static final List<String> OPTIONAL_METRICS =
             List.of(
                     "berth_front_file_faulty",
                     "berth_front_certificate_expiry_timestamp_seconds",
-                    "berth_front_jwt_issuers");
+                    "berth_front_jwt_issuers",
+                    "berth_remote_backup_timestamp_seconds",
+                    "berth_remote_backup_interval_seconds");
 
     private static final String OF_ROUTES = "berth_http_";
     private static final Pattern METRIC = Pattern.compile("\\b(berth|process|jvm)_\\w+");
