@@ -143,7 +143,7 @@ class RestoredClusterTest {
         assertEquals(List.of(), cluster.endTraffic());
         assertFinds(
                 operator.run("curl -s http://10.0.0.2:20111/metrics"),
-                "berth_remote_backup_timestamp_seconds \\d{10}",
+                "berth_remote_backup_timestamp_seconds \\d\\.\\d+E9",
                 "berth_remote_backup_interval_seconds 21600");
         final List<Long> sent =
                 IntStream.rangeClosed(1, 3)
