@@ -154,9 +154,10 @@ public final class ControlServer implements AutoCloseable {
         access = running;
     }
 
-    /** Sets a task that brings the keys up to date, if they come from another group. */
-    public void beforeLogin(final Runnable task) {
-        beforeLogin = task;
+    /** Sets the tasks that bring the keys up to date, if they come from another group. */
+    public void refreshKeys(final Runnable beforeEachLogin, final Runnable onUnknownKey) {
+        beforeLogin = beforeEachLogin;
+        routes.onUnknownKey(onUnknownKey);
     }
 
     /** Serves cluster overviews from the running node's state machine. */

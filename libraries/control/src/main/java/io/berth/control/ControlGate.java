@@ -15,6 +15,7 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * Authenticates requests to a control service. If the cluster requires keys, each request is signed
@@ -60,10 +61,13 @@ public final class ControlGate {
     /**
      * Authenticates a request. If keys are required, adds the next challenge to the response.
      *
+     * @param newer supplies the list once more if {@code known} lacks the key.
      * @return the key's permissions, or null if the key is unknown and none is required.
      * @throws ControlException if access is denied.
      */
-    public Grant admit(final HttpExchange exchange, final AccessList list) throws ControlException {
+    Grant admit(
+            final HttpExchange exchange, final AccessList known, final Supplier<AccessList> newer)
+            throws ControlException {
         final Headers headers = exchange.getRequestHeaders();
         // Reject browsers: they send Origin with every POST, even after DNS rebinding.
         if (!"POST".equals(exchange.getRequestMethod())
@@ -76,6 +80,7 @@ public final class ControlGate {
                     NO_KEY.equals(headers.getFirst(KEY))
                             ? null
                             : PublicKey.parse(headers.getFirst(KEY));
+            final AccessList list = known.refusal(key) == Refusal.UNKNOWN_KEY ? newer.get() : known;
             final Refusal refusal = list.refusal(key);
             if (refusal != null) {
                 throw refused(refusal.advice(key));

@@ -36,6 +36,7 @@ public final class RouteTable implements HttpHandler {
     private final Function<Exception, String> reason;
     private volatile Supplier<String> members = () -> null;
     private volatile boolean refusesEarly = true;
+    private volatile Runnable onUnknownKey = () -> {};
 
     /**
      * @param reason turns the failure of a route into the one line that the client receives.
@@ -67,6 +68,16 @@ public final class RouteTable implements HttpHandler {
         refusesEarly = false;
     }
 
+    /** Sets a task that may bring a key into the list before a request is refused as unknown. */
+    public void onUnknownKey(final Runnable task) {
+        onUnknownKey = task;
+    }
+
+    private AccessList newerKeys() {
+        onUnknownKey.run();
+        return keys.get();
+    }
+
     @Override
     public void handle(final HttpExchange exchange) throws IOException {
         try (exchange) {
@@ -96,7 +107,8 @@ public final class RouteTable implements HttpHandler {
         final ControlRequest request =
                 isEarly && !refusesEarly
                         ? null
-                        : new ControlRequest(exchange, gate.admit(exchange, keys.get()));
+                        : new ControlRequest(
+                                exchange, gate.admit(exchange, keys.get(), this::newerKeys));
         if (isEarly) {
             throw new ControlException(
                     ControlException.BUSY, "it has not caught up with the cluster yet");

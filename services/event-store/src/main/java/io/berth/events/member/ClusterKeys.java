@@ -18,11 +18,14 @@ import java.util.function.Consumer;
  * arrive. Thread-safe.
  */
 final class ClusterKeys {
-    /** How long a change of the keys may go unnoticed. */
+    /** How long a revoked key or a changed permission may go unnoticed. */
     private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final int RESPONSE_MS = 1_000;
     private static final long WAIT_MS = 500;
+
+    /** Limits how often unknown keys can make the member ask a node. */
+    private static final long PAUSE_MS = 50;
 
     private final NodeConfiguration node;
     private final Consumer<String> log;
@@ -30,6 +33,10 @@ final class ClusterKeys {
     private final AnyNode nodes;
     private final Executor thread = BackgroundThread.onDemand("berth-events-keys");
     private CompletableFuture<Void> update = CompletableFuture.completedFuture(null);
+
+    /** Whether {@link #update} has yet to ask, so that it will see every key added until now. */
+    private boolean isPending;
+
     private long startedNs = System.nanoTime() - 2 * FRESH_NS;
     private long updatedNs = startedNs;
 
@@ -82,6 +89,31 @@ final class ClusterKeys {
             awaited = update;
         }
         awaited.copy().completeOnTimeout(null, waitMs, TimeUnit.MILLISECONDS).join();
+    }
+
+    /** Waits briefly for a list that is read after this call, because a key may be new. */
+    void refreshNow() {
+        final CompletableFuture<Void> awaited;
+        synchronized (this) {
+            if (!isPending) {
+                isPending = true;
+                update =
+                        update.exceptionally(failure -> null)
+                                .thenRunAsync(
+                                        this::updatePending,
+                                        CompletableFuture.delayedExecutor(
+                                                PAUSE_MS, TimeUnit.MILLISECONDS, thread));
+            }
+            awaited = update;
+        }
+        awaited.copy().completeOnTimeout(null, WAIT_MS, TimeUnit.MILLISECONDS).join();
+    }
+
+    private void updatePending() {
+        synchronized (this) {
+            isPending = false;
+        }
+        update();
     }
 
     private void update() {

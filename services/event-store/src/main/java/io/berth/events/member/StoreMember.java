@@ -115,7 +115,7 @@ final class StoreMember implements GroupMember {
         new UsageRoutes(routes).add();
         CheckpointFetch.serve(configuration().nodeDir(), control::route);
         control.openRoute(AgreedClock.PATH, AgreedClock::serve);
-        control.beforeLogin(keys::refresh);
+        control.refreshKeys(keys::refresh, keys::refreshNow);
         configuration().memberList().onMove(() -> announceMove(context.log()));
         try {
             announce();
