@@ -33,6 +33,8 @@ public final class CostPlot {
         final XYChart chart =
                 PlotFile.chart(WIDTH, HEIGHT, title, "offered calls/s", "latency, ms");
         PlotFile.logarithmic(chart, 0.1);
+        // The medians lie within one power of ten, which would leave the axis with one label.
+        chart.getStyler().setYAxisLogarithmicDecadeOnly(false);
         PlotFile.legendBelow(chart);
         final double[] rates = curve.keySet().stream().mapToDouble(rate -> rate).toArray();
         for (final String server : curve.values().iterator().next().turns().keySet()) {
