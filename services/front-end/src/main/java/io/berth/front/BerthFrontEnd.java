@@ -1,5 +1,6 @@
 package io.berth.front;
 
+import io.berth.config.OldGeneration;
 import io.berth.config.OpenJars;
 import io.berth.config.ProcessLog;
 import io.berth.config.SpawnHelper;
@@ -58,6 +59,7 @@ public final class BerthFrontEnd {
     public static void prepareProcess() {
         SpawnHelper.avoid();
         OpenJars.hold();
+        OldGeneration.limitGrowth();
         // Netty's leak detector would record a stack trace for every 128th buffer.
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
         // Otherwise Netty derives channel IDs from a MAC address, and warns if it finds none.

@@ -4,6 +4,7 @@ import io.berth.client.transport.ClusterLink;
 import io.berth.client.warmup.CallWarmUp;
 import io.berth.code.CodeClient;
 import io.berth.config.ConfigurationException;
+import io.berth.config.OldGeneration;
 import io.berth.config.OpenJars;
 import io.berth.config.ProcessLog;
 import io.berth.config.SpawnHelper;
@@ -122,6 +123,7 @@ public final class BerthWorker {
     public static void prepareProcess() {
         SpawnHelper.avoid();
         OpenJars.hold();
+        OldGeneration.limitGrowth();
         DriverSetup.readOnlyReadableSockets();
         // Netty's leak detector would record a stack trace for every 128th buffer.
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");

@@ -1,5 +1,6 @@
 package io.berth.events.member;
 
+import io.berth.config.OldGeneration;
 import io.berth.node.group.NodeLauncher;
 
 /** Runs one member of the event store, with the exit codes of {@link NodeLauncher}. */
@@ -8,6 +9,7 @@ public final class BerthEventStore {
 
     /** Takes the path of the member's settings file. */
     public static void main(final String[] args) {
+        OldGeneration.limitGrowth();
         System.exit(
                 new NodeLauncher(
                                 System.out,

@@ -1,6 +1,7 @@
 package io.berth.events.sources;
 
 import io.berth.concurrent.BackgroundThread;
+import io.berth.config.OldGeneration;
 import io.berth.config.OpenJars;
 import io.berth.config.SpawnHelper;
 import io.berth.events.Mapping;
@@ -31,6 +32,7 @@ public final class PollerMain {
     public static void main(final String[] args) {
         SpawnHelper.avoid();
         OpenJars.hold();
+        OldGeneration.limitGrowth();
         // What a library prints must not get between the messages.
         System.setOut(new PrintStream(new FileOutputStream(FileDescriptor.err), true));
         Thread.setDefaultUncaughtExceptionHandler(
