@@ -3,6 +3,7 @@ package io.berth.concurrent;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +33,12 @@ public final class BackgroundThread implements AutoCloseable {
     public static Executor onDemand(final String name) {
         return new ThreadPoolExecutor(
                 0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemons(name));
+    }
+
+    /** Like {@link #onDemand}, but runs any number of tasks at once. */
+    public static Executor onDemandInParallel(final String name) {
+        return new ThreadPoolExecutor(
+                0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), daemons(name));
     }
 
     public static ThreadFactory daemons(final String name) {

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +29,20 @@ class BackgroundThreadTest {
         thread.close();
         assertTrue(thread.isStopped());
         assertEquals(0, ended.getCount(), "the work has ended");
+    }
+
+    @Test
+    void shouldRunTasksInParallelOnThreadsThatSoonExit() throws Exception {
+        final Executor threads = BackgroundThread.onDemandInParallel("parallel");
+        final CompletableFuture<Thread> second = new CompletableFuture<>();
+        final CompletableFuture<Thread> first =
+                CompletableFuture.supplyAsync(second::join, threads);
+        threads.execute(() -> second.complete(Thread.currentThread()));
+
+        final Thread idle = first.get(30, TimeUnit.SECONDS);
+        idle.join(TimeUnit.SECONDS.toMillis(30));
+
+        assertFalse(idle.isAlive());
     }
 
     @Test

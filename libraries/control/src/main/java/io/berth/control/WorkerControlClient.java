@@ -1,5 +1,6 @@
 package io.berth.control;
 
+import io.berth.concurrent.BackgroundThread;
 import io.berth.errors.Errors;
 import io.berth.tls.ClusterTls;
 import io.berth.tls.ServerRole;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.agrona.CloseHelper;
@@ -40,6 +42,10 @@ public final class WorkerControlClient {
 
     /** One client for each CA, and one for clear text. */
     private static final Map<Optional<TlsClient>, HttpClient> CLIENTS = new ConcurrentHashMap<>();
+
+    /** The JDK's own pool waits a minute, so a leader would keep the threads of every burst. */
+    private static final Executor THREADS =
+            BackgroundThread.onDemandInParallel("berth-worker-request");
 
     private final String address;
     private final KeyFile.Entry key;
@@ -110,6 +116,7 @@ public final class WorkerControlClient {
         final HttpClient.Builder builder =
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
+                        .executor(THREADS)
                         .proxy(HttpClient.Builder.NO_PROXY);
         // With TLS, the timeout also covers a handshake, for which a worker may have to load Netty.
         return secure.isEmpty()
