@@ -155,6 +155,7 @@ public final class SoakTool extends Harness {
                 RecordedLimits.inForce(history.drill(), cell);
             }
             final ResourceWatch watch = watch(cluster);
+            measureLiveHeaps(watch);
             final LoadTarget target =
                     settings.own() != null
                             ? connectToOwn(handle, connectTimeout)
@@ -184,6 +185,7 @@ public final class SoakTool extends Harness {
                 reporter.close();
                 reporter.failIfBroken();
                 failIfClosed();
+                measureLiveHeaps(watch);
                 final SoakMaintenance.End end =
                         maintenance.end(check(history, cell, running == null && cluster != null));
                 return new SoakResult(
@@ -360,6 +362,14 @@ public final class SoakTool extends Harness {
             watch.watchSandboxes(() -> startedByWorkers(cluster));
         }
         return watch;
+    }
+
+    /** Omits the members of Raft groups, because a long pause would cause an election. */
+    private void measureLiveHeaps(final ResourceWatch watch) {
+        if (settings.length().compareTo(settings.maintenance().settle()) > 0) {
+            watch.measureLiveHeaps(
+                    name -> name.startsWith("worker-") || name.startsWith("front-end-"));
+        }
     }
 
     /** Returns the worker whose JVM the role shares, or the role itself. */

@@ -26,6 +26,8 @@ final class ProcessWatch {
     private final List<ResourceSeries> starts = new ArrayList<>();
     private final Map<String, Long> faults = new TreeMap<>();
     private final Map<String, Long> faultsNow = new TreeMap<>();
+    private LiveHeap firstLive;
+    private LiveHeap lastLive;
     private long errors;
     private long errorsNow = ProcFiles.UNKNOWN;
     private boolean looked;
@@ -57,6 +59,28 @@ final class ProcessWatch {
             read(pid.getAsLong(), nowNs, series);
         }
         looked = true;
+    }
+
+    /** Measures the live heap, unless the process is not running or has no GC log. */
+    void measureLiveHeap() {
+        final OptionalLong pid = process.pid().get();
+        if (pid.isEmpty() || gcLog == null) {
+            return;
+        }
+        final LiveHeap now = LiveHeap.measure(pid.getAsLong(), process.gcLog());
+        if (firstLive == null) {
+            firstLive = now;
+        } else {
+            lastLive = now;
+        }
+    }
+
+    /** Returns whether the live heap of a single start is known to have grown by less than this. */
+    boolean hasLiveHeapGrownLessThan(final double bytes) {
+        return starts.size() == 1
+                && lastLive != null
+                && lastLive.pid() == firstLive.pid()
+                && lastLive.bytes() - firstLive.bytes() < bytes;
     }
 
     private ResourceSeries seriesOf(final long pid) {

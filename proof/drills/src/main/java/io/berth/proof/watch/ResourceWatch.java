@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -74,6 +75,16 @@ public final class ResourceWatch {
         }
     }
 
+    /**
+     * Pauses the named JVMs for a full collection. Call it before the first sample and after the
+     * last one, so that dead objects in their heaps do not count as growth.
+     */
+    public synchronized void measureLiveHeaps(final Predicate<String> names) {
+        processes.stream()
+                .filter(process -> names.test(process.name()))
+                .forEach(ProcessWatch::measureLiveHeap);
+    }
+
     /** Returns the total resident bytes of all processes in their latest samples. */
     public synchronized long rss() {
         long sum = sandboxes == null ? 0 : sandboxes.rss();
@@ -105,7 +116,7 @@ public final class ResourceWatch {
         for (final ProcessWatch process : processes) {
             for (final WatchedResource resource : limits.keySet()) {
                 judged(process, resource)
-                        .map(known -> judge(process.name(), known, resource, chance))
+                        .map(known -> judge(process, known, resource, chance))
                         .filter(Objects::nonNull)
                         .forEach(growing::add);
             }
@@ -148,7 +159,7 @@ public final class ResourceWatch {
 
     /** Returns the growth, or null if the resource does not grow or has too few samples. */
     private Growth judge(
-            final String process,
+            final ProcessWatch process,
             final ResourceSeries.Known known,
             final WatchedResource resource,
             final double chance) {
@@ -161,9 +172,14 @@ public final class ResourceWatch {
                 || Math.min(trend.perHour(), 2 * trend.latePerHour()) < limit) {
             return null;
         }
+        final double leastLeak =
+                Math.max(resource.leastGrowth(), (double) limit * known.lengthNs() / HOUR_NS);
+        if (resource == WatchedResource.HEAP && process.hasLiveHeapGrownLessThan(leastLeak)) {
+            return null;
+        }
         final double[] values = known.values();
         return new Growth(
-                process,
+                process.name(),
                 resource,
                 trend.perHour(),
                 values[0],
