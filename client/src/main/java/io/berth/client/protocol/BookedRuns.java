@@ -190,8 +190,26 @@ final class BookedRuns {
         return slot.holdsCalls && slot.isAsking && !slot.cover.mayWait;
     }
 
+    /**
+     * Takes the unsent call off a booking, and keeps that booking out of use until {@link #next} or
+     * {@code untilNs}.
+     */
+    void setAside(final RequestSlot slot, final long untilNs) {
+        slot.enter(Phase.SET_ASIDE);
+        slot.placement.sequence--;
+        slot.pending &= ~RequestSlot.RUN;
+        slot.leaveToAny(untilNs);
+        core.alarm.at(untilNs);
+        sender.uncount(slot);
+    }
+
     /** Gives a free booking to the first waiting call, or marks it idle if no call waits. */
     void next(final long nowNs, final RequestSlot slot) {
+        if (slot.countedIn == null) { // It was set aside.
+            slot.countIn(slot.line);
+            slot.countAsUnplaced(false);
+            slot.countAsStanding(BookingMark.isStanding(slot.placement.payloadLength));
+        }
         final Call call = slot.line.next(nowNs);
         if (call != null) {
             run(nowNs, slot, call);

@@ -196,6 +196,11 @@ final class RequestSender {
             stopAsking(slot);
             slot.line = null;
         }
+        uncount(slot);
+    }
+
+    /** Takes the slot out of its function's window, which makes room for another request. */
+    void uncount(final RequestSlot slot) {
         final BookingPool.Line counted = slot.countedIn;
         if (counted != null) {
             slot.countIn(null);

@@ -26,6 +26,8 @@ final class RequestSlot {
         REFUSED,
         /** The slot holds an idle booking. */
         BOOKED,
+        /** The slot holds a booking that no call may use until its worker responds again. */
+        SET_ASIDE,
         /** The call has finished locally, and the client is cancelling it in the cluster. */
         CANCELLING;
 
@@ -41,6 +43,7 @@ final class RequestSlot {
                 // A newer placement can arrive at any time.
                 case PLACED, CANCELLING -> isOpen;
                 case RUN_SENT, REFUSED, BOOKED -> hasPlacement;
+                case SET_ASIDE -> before == PLACED;
                 case RUNNING -> before == RUN_SENT || before == RUNNING || before == REFUSED;
             };
         }

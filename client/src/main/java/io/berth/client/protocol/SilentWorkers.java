@@ -38,8 +38,13 @@ final class SilentWorkers {
         this.booked = booked;
     }
 
-    /** Checks the worker of the slot's call, and returns whether that call has left the slot. */
+    /** Checks the slot's worker, and returns whether the slot's call has changed. */
     boolean poll(final long nowNs, final RequestSlot slot) {
+        if (slot.phase() == RequestSlot.Phase.SET_ASIDE
+                && slot.load.presence.check(nowNs, slot.placement)) {
+            booked.next(nowNs, slot);
+            return true;
+        }
         if (!slot.placed || slot.isSpare() || slot.load.presence.check(nowNs, slot.placement)) {
             return false;
         }
@@ -68,7 +73,11 @@ final class SilentWorkers {
                 || !slot.wasSpare && nowNs < call.movedNs + MOVE_INTERVAL_NS) {
             return false;
         }
-        sender.cancelOpen(nowNs, slot);
+        if (isWorthKeeping(slot)) {
+            booked.setAside(slot, slot.runSentNs + PATIENCE_NS);
+        } else {
+            sender.cancelOpen(nowNs, slot);
+        }
         call.movedNs = nowNs;
         call.outcome.problem = "";
         KeyedCalls.moveOn(call);
@@ -78,6 +87,20 @@ final class SilentWorkers {
         }
         booked.putBack(nowNs, line, call);
         return true;
+    }
+
+    /**
+     * A worker that was merely slow may respond before the leader can place the call again. The
+     * leader revokes a placement that is new, and a call with a key chooses its own sandbox.
+     */
+    private boolean isWorthKeeping(final RequestSlot slot) {
+        return slot.booked
+                && slot.wasSpare
+                && slot.phase() == RequestSlot.Phase.PLACED
+                && slot.runsSent == 0
+                && slot.call.choice == Call.NO_CHOICE
+                && !slot.call.cancelRequested
+                && core.slots.hasSurplus();
     }
 
     /** A worker that only this client cannot reach may still deliver its results. */

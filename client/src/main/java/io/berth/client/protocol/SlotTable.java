@@ -64,6 +64,11 @@ final class SlotTable {
         return freeCount > 0;
     }
 
+    /** Whether a slot may be used without a call. A quarter of the slots is left for calls. */
+    boolean hasSurplus() {
+        return freeCount > granted / 4;
+    }
+
     int free() {
         return freeCount;
     }

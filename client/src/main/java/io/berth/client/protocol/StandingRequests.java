@@ -37,11 +37,10 @@ final class StandingRequests {
         int work = 0;
         if (nowNs >= dueNs) {
             dueNs = Alarm.NEVER;
-            // A quarter of the request slots is left for calls.
             while (work < MAX_PER_ROUND
                     && !lacking.isEmpty()
                     && core.session.isReady()
-                    && core.slots.free() > core.slots.granted() / 4) {
+                    && core.slots.hasSurplus()) {
                 final Line line = lacking.remove();
                 line.lacksStanding = false;
                 if (line.window.standing == 0

@@ -2,6 +2,7 @@ package io.berth.client.protocol;
 
 import static io.berth.client.protocol.ClientWorld.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.schemas.payload.RunEnd;
@@ -54,12 +55,69 @@ class SilentWorkersTest {
         assertEquals(List.of(), sent("run|cancel|invoke"));
 
         world.pass(10);
-        assertEquals(List.of("cancel 1/1", "invoke 2/1 flags=1"), sent("run|cancel|invoke"));
+        assertEquals(List.of("invoke 2/1 flags=1"), sent("run|cancel|invoke"));
         world.workerId = 4;
         world.placed(2, 1, 101, "10.0.0.2:9000");
         world.result(2, 1, 101, RunEnd.COMPLETED, "done");
         world.assertEnd(ClientEnd.RAN, EndReason.NONE);
         assertEquals(1, world.onlyEnd().attempts());
+    }
+
+    @Test
+    void shouldReturnToItsBookingIfTheWorkerRespondsBeforeTheLeader() {
+        callAfterAPause();
+        world.pass(900);
+        assertEquals(List.of(), sent("run|cancel"));
+
+        world.peers.onPong(world.now, 3);
+        world.protocol.poll(world.now);
+
+        assertEquals(List.of("run 1/2 token=100 to=10.0.0.1:9000 payload=b"), sent("run"));
+        world.result(1, 2, 100, RunEnd.COMPLETED, "done");
+        world.assertEnd(ClientEnd.RAN, EndReason.NONE);
+        assertEquals(1, world.onlyEnd().attempts());
+        world.invoke("c");
+        assertEquals(List.of("run 1/3 token=100 to=10.0.0.1:9000 payload=c"), sent("run"));
+    }
+
+    @Test
+    void shouldNotRunACallAgainIfItsFormerWorkerResponds() {
+        callAfterAPause();
+        world.pass(500);
+        world.workerId = 4;
+        world.placed(2, 1, 101, "10.0.0.2:9000");
+        assertEquals(1, sent("run").size());
+
+        world.peers.onPong(world.now, 3);
+        world.protocol.poll(world.now);
+        assertEquals(List.of(), sent("run"));
+
+        world.invoke("c");
+        assertEquals(List.of("run 1/2 token=100 to=10.0.0.1:9000 payload=c"), sent("run"));
+    }
+
+    @Test
+    void shouldCancelABookingWhoseWorkerStaysSilentLongerThanAStall() {
+        callAfterAPause();
+        world.pass(6_240);
+        assertFalse(sent("cancel").contains("cancel 1/1"));
+
+        world.pass(10);
+        assertEquals(List.of("cancel 1/1"), sent("cancel"));
+    }
+
+    @Test
+    void shouldNotKeepASilentBookingInARequestSlotThatACallNeeds() {
+        callAfterAPause();
+        world.invoke("c");
+        world.invoke("d");
+        world.waiting(2, 1);
+        world.waiting(3, 1);
+        assertEquals(2, sent("invoke").size());
+
+        world.pass(500);
+
+        assertEquals(List.of("cancel 1/1"), sent("cancel"));
     }
 
     @Test
