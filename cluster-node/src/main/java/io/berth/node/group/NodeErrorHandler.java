@@ -1,6 +1,7 @@
 package io.berth.node.group;
 
 import io.aeron.cluster.client.ClusterEvent;
+import io.aeron.cluster.service.ClusterTerminationException;
 import io.aeron.exceptions.AeronEvent;
 import io.berth.cluster.Failures;
 import java.util.LinkedHashMap;
@@ -25,8 +26,7 @@ final class NodeErrorHandler implements ErrorHandler {
 
     @Override
     public void onError(final Throwable failure) {
-        if (failure instanceof AgentTerminationException && failure.getCause() == null
-                || isReadTooSoon(failure)) {
+        if (isOrderlyStop(failure) || isReadTooSoon(failure)) {
             return;
         }
         final String message =
@@ -37,6 +37,16 @@ final class NodeErrorHandler implements ErrorHandler {
         if (isPowerOfTen(occurrences)) {
             log.accept(occurrences == 1 ? message : message + " (" + occurrences + " times)");
         }
+    }
+
+    /** A component without a reason has logged it already, and closing one interrupts it. */
+    private static boolean isOrderlyStop(final Throwable failure) {
+        if (failure instanceof ClusterTerminationException termination) {
+            return termination.isExpected();
+        }
+        return failure instanceof AgentTerminationException
+                && failure.getCause() == null
+                && (failure.getMessage() == null || "interrupted".equals(failure.getMessage()));
     }
 
     /** Detects a harmless warning: a restarted leader briefly reads its log position as 0. */
