@@ -9,7 +9,11 @@ import org.agrona.concurrent.NanoClock;
  * module, but only the leader's timer produces a log entry.
  */
 final class ClusterTimers {
-    static final long GIVE_UP_NS = 5_000_000_000L;
+    /**
+     * The consensus module accepts no timers during most states of an election, while a service
+     * that lags behind still schedules them. The limit must therefore outlast a slow election.
+     */
+    private static final long GIVE_UP_NS = 60_000_000_000L;
 
     private final Cluster cluster;
     private final NanoClock clock;
