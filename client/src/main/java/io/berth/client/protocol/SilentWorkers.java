@@ -90,8 +90,9 @@ final class SilentWorkers {
     }
 
     /**
-     * A worker that was merely slow may respond before the leader can place the call again. The
-     * leader revokes a placement that is new, and a call with a key chooses its own sandbox.
+     * Whether to keep the booking, in case its worker responds before the leader places the call
+     * again. A new placement is not kept, because the leader would revoke it. Neither is that of a
+     * call with a key, because such a call does not wait for the next free booking.
      */
     private boolean isWorthKeeping(final RequestSlot slot) {
         return slot.booked

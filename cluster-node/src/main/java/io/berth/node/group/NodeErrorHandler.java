@@ -39,7 +39,10 @@ final class NodeErrorHandler implements ErrorHandler {
         }
     }
 
-    /** A component without a reason has logged it already, and closing one interrupts it. */
+    /**
+     * Detects a stop that needs no log line: it was requested, or the component has logged its
+     * reason itself and gives none here.
+     */
     private static boolean isOrderlyStop(final Throwable failure) {
         if (failure instanceof ClusterTerminationException termination) {
             return termination.isExpected();
