@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.berth</groupId>
   <artifactId>berth</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>berth</name>
   <description>A stateful load balancer for function fleets, replicated with Aeron Cluster</description>

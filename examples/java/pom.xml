@@ -14,7 +14,7 @@
 
   <dependencies>
     <dependency>
-      <groupId>io.berth</groupId><artifactId>function-api</artifactId><version>0.5.0-SNAPSHOT</version>
+      <groupId>io.berth</groupId><artifactId>function-api</artifactId><version>0.6.0-SNAPSHOT</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

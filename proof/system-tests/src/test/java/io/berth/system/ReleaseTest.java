@@ -27,15 +27,15 @@ class ReleaseTest {
     @Test
     void shouldBuildAReleaseWithWhichTheProjectOfTheManualWorks() throws Exception {
         final Path release = directory.resolve("release");
-        release("0.5.0", release).exits(0);
+        release("0.6.0", release).exits(0);
 
         assertHas(
                 Program.of("sha256sum --check SHA256SUMS").in(release).ok(),
-                "berth-0.5.0.tar.gz: OK",
-                "berth_0.5.0_all.deb: OK",
-                "berth-tools_0.5.0_all.deb: OK");
+                "berth-0.6.0.tar.gz: OK",
+                "berth_0.6.0_all.deb: OK",
+                "berth-tools_0.6.0_all.deb: OK");
         assertHas(
-                Program.of("tar -tf berth-contract-0.5.0.tar.gz").in(release).ok(),
+                Program.of("tar -tf berth-contract-0.6.0.tar.gz").in(release).ok(),
                 "/README.md",
                 "/schemas/berth-payload.xml",
                 "/golden/protocol/Invoke.hex",
@@ -44,12 +44,12 @@ class ReleaseTest {
             assertTrue(
                     Files.exists(
                             release.resolve(
-                                    "maven/io/berth/client/0.5.0/client-0.5.0-" + kind + ".jar")),
+                                    "maven/io/berth/client/0.6.0/client-0.6.0-" + kind + ".jar")),
                     kind);
         }
-        Program.of("tar -xf", release.resolve("berth-0.5.0.tar.gz")).in(directory).ok();
-        final Path berth = directory.resolve("berth-0.5.0/bin/berth");
-        assertHas(Program.of("", berth, "--version").ok().replace("0.5.0-SNAPSHOT", ""), "0.5.0");
+        Program.of("tar -xf", release.resolve("berth-0.6.0.tar.gz")).in(directory).ok();
+        final Path berth = directory.resolve("berth-0.6.0/bin/berth");
+        assertHas(Program.of("", berth, "--version").ok().replace("0.6.0-SNAPSHOT", ""), "0.6.0");
 
         final Path project = Files.createDirectory(directory.resolve("project"));
         try (Guide guide = new Guide("docs/balancer/java-project.md", project)) {
@@ -76,7 +76,7 @@ class ReleaseTest {
     void shouldRefuseAVersionOfOtherSourcesAndADirectoryInUse() throws IOException {
         release("0.4.1", directory).exits(2).has("no version of these sources");
         Files.createFile(directory.resolve("earlier"));
-        release("0.5.0", directory).exits(2).has("is not empty");
+        release("0.6.0", directory).exits(2).has("is not empty");
     }
 
     private static Output release(final String version, final Path into) {
