@@ -67,11 +67,6 @@ abstract class BuildRecipe {
         return false;
     }
 
-    /** Returns the variables of the environment that are known to change the result. */
-    List<String> variables() {
-        return List.of();
-    }
-
     /** Returns all that the result depends on, besides the inputs. It has no path of a machine. */
     abstract List<Object> settings() throws IOException;
 

@@ -26,6 +26,7 @@ final class BuildWorkspace implements AutoCloseable {
 
     private static final String DONE = ".done";
     private static final String WARNINGS = ".warnings";
+    private static final String VARIABLES = "variables";
 
     final Tools tools;
 
@@ -76,8 +77,13 @@ final class BuildWorkspace implements AutoCloseable {
         }
     }
 
-    void use(final SortedSet<Path> files) {
+    /** Packages that were installed with other variables may be other packages, so they go. */
+    void use(final SortedSet<Path> files, final BuildVariables variables) throws IOException {
         inputs = files;
+        if (!isDone(VARIABLES, variables.digest())) {
+            clear();
+            Files.writeString(own(VARIABLES + DONE), variables.digest());
+        }
     }
 
     /** Makes the copy equal to the inputs. All else goes, so nothing deleted is deployed again. */

@@ -31,7 +31,7 @@ import java.util.UUID;
  */
 public final class Builder {
     /** A change of any recipe's result needs a new number, so that old results are not used. */
-    static final int FORMAT = 5;
+    static final int FORMAT = 6;
 
     private static final int WORKSPACE_DIGITS = 16;
 
@@ -50,7 +50,7 @@ public final class Builder {
     private boolean isTrimmed;
 
     /** The files that builds read. No other command's inputs have the same {@code name}. */
-    private record Inputs(SortedSet<Path> files, String name) {}
+    private record Inputs(SortedSet<Path> files, BuildVariables variables, String name) {}
 
     /**
      * @param environment the variables of the tools, with the {@code PATH}.
@@ -94,7 +94,6 @@ public final class Builder {
                         recipe.get().getClass().getSimpleName(),
                         request.isLayer(),
                         request.selection(),
-                        recipe.get().variables().stream().map(tools.environment()::get).toList(),
                         recipe.get().settings());
         return Optional.of(
                 new Job(
@@ -241,7 +240,13 @@ public final class Builder {
         Inputs inputs() throws IOException {
             if (inputs == null) {
                 final SourceIndex.Lookup<Inputs> search =
-                        () -> new Inputs(index.inputsOf(recipe), UUID.randomUUID().toString());
+                        () -> {
+                            final SortedSet<Path> files = index.inputsOf(recipe);
+                            return new Inputs(
+                                    files,
+                                    BuildVariables.of(tools, files, ""),
+                                    UUID.randomUUID().toString());
+                        };
                 inputs =
                         recipe.sharesCopy()
                                 ? index.remembered(
@@ -260,11 +265,15 @@ public final class Builder {
             if (key == null) {
                 final SourceIndex.Lookup<String> digest =
                         () -> index.digestOf(recipe.directory(), inputs.files());
-                key = digestOf(settings + index.remembered(digest, "digest", inputs().name()));
+                key = keyOf(index.remembered(digest, "digest", inputs().name()));
                 result = isForced ? null : cache.find(key).orElse(null);
                 warnings = result == null ? warnings : cache.warningsOf(key);
             }
             return Optional.ofNullable(result);
+        }
+
+        private String keyOf(final String digestOfFiles) {
+            return digestOf(settings + inputs.variables().digest() + digestOfFiles);
         }
 
         Archive run() throws IOException {
@@ -302,13 +311,14 @@ public final class Builder {
             final Path directory =
                     cache.workspace(
                             workspaceName(recipe.getClass().getName() + recipe.directory()));
-            try (BuildWorkspace workspace = new BuildWorkspace(directory, tools)) {
+            try (BuildWorkspace workspace =
+                    new BuildWorkspace(directory, tools.with(inputs.variables()))) {
                 if (isForced && cleared.add(directory)) {
                     workspace.clear();
                 }
-                workspace.use(inputs.files());
+                workspace.use(inputs.files(), inputs.variables());
                 workspace.once(BuildWorkspace.COPY, inputs.name(), () -> copyTo(workspace));
-                key = digestOf(settings + copies.get(inputs.name()));
+                key = keyOf(copies.get(inputs.name()));
                 result = cache.store(key, recipe.run(workspace), workspace.warnings);
                 warnings = cache.warningsOf(key);
             }

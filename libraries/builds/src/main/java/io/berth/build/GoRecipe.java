@@ -145,11 +145,6 @@ final class GoRecipe extends BuildRecipe {
     }
 
     @Override
-    List<String> variables() {
-        return List.of("CGO_ENABLED", "GOFLAGS", "GOEXPERIMENT", "GOAMD64", "GOARM64");
-    }
-
-    @Override
     List<Object> settings() {
         return List.of(executable, request.path().relativize(program), request.architecture());
     }

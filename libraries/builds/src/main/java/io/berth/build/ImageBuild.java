@@ -3,11 +3,16 @@ package io.berth.build;
 import io.berth.code.FileTrees;
 import io.berth.image.ImageArchive;
 import io.berth.image.ResolvedImage;
+import io.berth.json.Json;
+import io.berth.storage.Sha256;
 import io.berth.templates.CodeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The build of one Dockerfile. The caller closes the images that it returns. */
 public final class ImageBuild {
@@ -34,7 +39,15 @@ public final class ImageBuild {
         this.tools = tools;
         this.isForced = isForced;
         context = new ImageContext(source);
-        key = context.digestOf(source, architecture);
+        key = keyOf(source);
+    }
+
+    /** A Dockerfile sees only the variables that options such as {@code --build-arg NAME} pass. */
+    private String keyOf(final CodeSpec.Dockerfile build) throws IOException {
+        final String names = "SOURCE_DATE_EPOCH " + String.join(" ", build.options());
+        final SortedMap<String, String> variables = new TreeMap<>(tools.environment());
+        variables.keySet().removeIf(name -> !BuildVariables.isNamedIn(names, name));
+        return Sha256.of(Json.bytes(List.of(context.digestOf(build, architecture), variables)));
     }
 
     /** Returns a text such as {@code api/Dockerfile}. */
@@ -79,7 +92,7 @@ public final class ImageBuild {
         tools.say("building " + title() + " with " + tool);
         final CodeSpec.Dockerfile copy = context.copyTo(scratch);
         // A file that was saved since it was read must not be stored under its old digest.
-        final String keyOfCopy = context.digestOf(copy, architecture);
+        final String keyOfCopy = keyOf(copy);
         // With a constant tag, a builder that does not load its result would leave the old image.
         final String name = prefix + Builder.workspaceName(keyOfCopy);
         try {

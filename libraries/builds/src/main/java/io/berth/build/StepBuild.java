@@ -46,13 +46,15 @@ public final class StepBuild implements AutoCloseable {
             }
         }
         key = index.digestOf(step.directory(), inputs) + Builder.FORMAT + step.command();
+        final BuildVariables variables = BuildVariables.of(tools, inputs, step.command());
         workspace =
                 new BuildWorkspace(
-                        cache.workspace(Builder.workspaceName(NAME + step.directory())), tools);
-        workspace.use(inputs);
+                        cache.workspace(Builder.workspaceName(NAME + step.directory())),
+                        tools.with(variables));
         if (isForced) {
             workspace.clear();
         }
+        workspace.use(inputs, variables);
     }
 
     /** The packages are the step's tools, so they are for this machine. */

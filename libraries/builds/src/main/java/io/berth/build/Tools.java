@@ -58,6 +58,10 @@ record Tools(Map<String, String> environment, BuildProgress progress) {
                 .findFirst();
     }
 
+    Tools with(final BuildVariables variables) {
+        return new Tools(variables.passed(), progress);
+    }
+
     /** {@code remedy} completes a sentence such as "npm is not on the PATH: …". */
     String require(final String program, final String remedy) {
         return find(program)

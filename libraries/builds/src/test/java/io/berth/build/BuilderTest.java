@@ -21,11 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cache, the workspace and the running of tools, shown with SAM's Makefile method. */
 class BuilderTest {
@@ -173,6 +175,69 @@ class BuilderTest {
         new Builder(cache, project.environment, project, false).jobFor(request).orElseThrow().run();
 
         assertEquals(before, new SourceTree(request.path()));
+    }
+
+    @Test
+    void shouldNeverUseTheResultOfOtherVariables() throws Exception {
+        // The name appears in no source, as if a tool read the variable.
+        recipe("env | grep ^STA > \"$(ARTIFACTS_DIR)/bootstrap\"");
+        for (final String stage : List.of("staging", "production", "staging")) {
+            project.environment.put("STAGE", stage);
+            assertEquals("STAGE=" + stage, built());
+        }
+        assertEquals(2, project.builds());
+    }
+
+    @Test
+    void shouldFindTheResultInANewShellOrJobWhoseVariablesTheBuildDoesNotGet() throws Exception {
+        recipe("env | grep -c =of-job > \"$(ARTIFACTS_DIR)/bootstrap\"");
+        project.write("fn/.github/workflows/deploy.yml", "run: echo $GITHUB_RUN_ID");
+        project.write("fn/.npmrc", "_authToken=${CI_JOB_TOKEN}");
+        final Path programs = Path.of(project.environment.get("PATH"));
+        for (final String job : List.of("of-job-1", "of-job-2")) {
+            Stream.of(
+                            "GITHUB_RUN_ID",
+                            "CI_COMMIT_SHA",
+                            "TERM_SESSION_ID",
+                            "OLDPWD",
+                            "CI_JOB_TOKEN",
+                            "SSH_AUTH_SOCK")
+                    .forEach(name -> project.environment.put(name, job));
+            project.environment.put(
+                    "PATH",
+                    Files.createSymbolicLink(programs.resolveSibling(job), programs).toString());
+            assertEquals("2", built(), "only the login and the agent's socket reach the build");
+        }
+        assertEquals(1, project.builds());
+
+        project.offer("node");
+        assertTrue(project.job(request).orElseThrow().cached().isEmpty(), "the tools differ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GITHUB_SHA", "NPM_TOKEN"})
+    void shouldPassAndCountAVariableOfTheJobThatASourceNames(final String name) throws Exception {
+        recipe("echo $$" + name + " > \"$(ARTIFACTS_DIR)/bootstrap\"");
+        for (final String value : List.of("first", "second")) {
+            project.environment.put(name, value);
+            assertEquals(value, built());
+        }
+    }
+
+    @Test
+    void shouldInstallPackagesAgainWithOtherVariables() throws Exception {
+        Files.writeString(
+                        Path.of(project.environment.get("PATH"), "npm"),
+                        "#!/bin/sh\nmkdir -p node_modules/a; echo $npm_config_registry > node_modules/a/origin")
+                .toFile()
+                .setExecutable(true);
+        project.write("node/package.json", "{\"dependencies\": {\"a\": \"1\"}}");
+        request = project.request("node", "nodejs22.x", "app.js");
+        for (final String registry : List.of("staging", "production")) {
+            project.environment.put("npm_config_registry", registry);
+            assertEquals(
+                    registry, project.run(project.build(request), "cat", "node_modules/a/origin"));
+        }
     }
 
     @Test

@@ -82,6 +82,18 @@ class ImageBuildTest {
     }
 
     @Test
+    void shouldBuildAgainOnlyForAVariableThatAnOptionPasses() throws IOException {
+        offer("docker", "");
+        options = List.of("--build-arg", "STAGE");
+        project.environment.put("STAGE", "staging");
+        assertTrue(builds());
+        project.environment.put("OTHER", "any");
+        assertFalse(builds());
+        project.environment.put("STAGE", "production");
+        assertTrue(builds());
+    }
+
+    @Test
     void shouldLoadTheResultOfAnotherBuilderUnderANewTag() throws IOException {
         offer("docker", "test $1 = rmi && echo $2 >'%s/removed'".formatted(dir));
         project.environment.put("BUILDX_BUILDER", "remote");

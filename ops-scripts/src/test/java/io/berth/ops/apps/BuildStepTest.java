@@ -41,6 +41,7 @@ class BuildStepTest {
 
     @TempDir Path scratch;
     private final List<String> report = new ArrayList<>();
+    private String stage = "";
 
     @BeforeEach
     void create() throws IOException {
@@ -71,6 +72,8 @@ class BuildStepTest {
                 CommandLine.populateCommand(new BuildOptions(), arguments),
                 new Output(System.out, System.err),
                 Map.of(
+                        "STAGE",
+                        stage,
                         "PATH",
                         scratch.resolve("bin") + ":" + System.getenv("PATH"),
                         "BERTH_BUILD_CACHE",
@@ -121,6 +124,15 @@ class BuildStepTest {
         assertEquals("[{app.js=a1}, {app.js=b1}]", deploy());
         deploy("--rebuild");
         assertEquals(4, runs());
+    }
+
+    @Test
+    void shouldRunAgainWithOtherVariables() throws IOException {
+        write("build.sh", "mkdir dist; cp -r src/* dist; printf $STAGE > dist/a/app.js");
+        for (final String name : List.of("staging", "production")) {
+            stage = name;
+            assertEquals("[{app.js=" + name + "}, {app.js=b1}]", deploy());
+        }
     }
 
     @Test
