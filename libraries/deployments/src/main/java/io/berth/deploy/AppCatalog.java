@@ -71,7 +71,20 @@ public final class AppCatalog {
                 number,
                 0,
                 storage.put(tenant, ReleaseFile.bytesOf(release)),
-                release.archives().stream().map(AppRecord.Zip::new).toList());
+                release.archives().stream().map(AppRecord.Zip::new).toList(),
+                null);
+    }
+
+    /** Records the origin of the current release, unless the record has changed meanwhile. */
+    public void recordOrigin(final String name, final AppRecord record, final Origin origin)
+            throws IOException {
+        if (!origin.equals(record.origin())) {
+            replace(
+                    name,
+                    record,
+                    record.finishedWith(record.current().from(origin)),
+                    "record-origin");
+        }
     }
 
     /** Returns nothing for null, and for a file that is not a release. */

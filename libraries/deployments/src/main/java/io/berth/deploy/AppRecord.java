@@ -1,5 +1,6 @@
 package io.berth.deploy;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.berth.storage.Sha256;
 import java.util.List;
 import java.util.Objects;
@@ -16,8 +17,17 @@ import java.util.stream.Stream;
 public record AppRecord(Entry current, Entry previous, List<Entry> unfinished, Holder holder) {
     public static final AppRecord NONE = new AppRecord(null, null, List.of(), null);
 
-    /** A stored release. Nodes keep its file and its zips because of the fields named archive. */
-    public record Entry(int number, long deployedAtMs, String archive, List<Zip> code) {
+    /**
+     * A stored release. Nodes keep its file and its zips because of the fields named archive.
+     *
+     * @param origin null if it is not recorded.
+     */
+    public record Entry(
+            int number,
+            long deployedAtMs,
+            String archive,
+            List<Zip> code,
+            @JsonInclude(JsonInclude.Include.NON_NULL) Origin origin) {
         public Entry {
             if (!Sha256.isDigest(archive)) {
                 throw new IllegalArgumentException("a release needs the digest of its file");
@@ -25,7 +35,11 @@ public record AppRecord(Entry current, Entry previous, List<Entry> unfinished, H
         }
 
         Entry deployedNow() {
-            return new Entry(number, System.currentTimeMillis(), archive, code);
+            return new Entry(number, System.currentTimeMillis(), archive, code, origin);
+        }
+
+        public Entry from(final Origin other) {
+            return new Entry(number, deployedAtMs, archive, code, other);
         }
     }
 
@@ -50,6 +64,11 @@ public record AppRecord(Entry current, Entry previous, List<Entry> unfinished, H
         return Stream.concat(Stream.ofNullable(current), unfinished.stream()).toList();
     }
 
+    /** Returns the project that the application belongs to, or null if none is recorded. */
+    public Origin origin() {
+        return known().stream().findFirst().map(Entry::origin).orElse(null);
+    }
+
     AppRecord heldBy(final Holder other) {
         return new AppRecord(current, previous, unfinished, other);
     }
@@ -70,8 +89,8 @@ public record AppRecord(Entry current, Entry previous, List<Entry> unfinished, H
         if (next == null) {
             return NONE;
         }
-        return next.equals(current)
-                ? new AppRecord(current, previous, List.of(), null)
+        return current != null && next.equals(current.from(next.origin))
+                ? new AppRecord(next, previous, List.of(), null)
                 : new AppRecord(next.deployedNow(), current, List.of(), null);
     }
 

@@ -21,14 +21,15 @@ public final class Doubts {
      * Returns a line with the cause and the remedy for each sign.
      *
      * @param withoutHandler the functions whose code has no file for their handler.
-     * @param isNamed whether the user has given the application's name.
+     * @param isIdentified whether its name or its recorded origin shows that the application is the
+     *     one that the user means.
      */
     public static List<String> about(
             final Release current,
             final Plan plan,
             final Application application,
             final Set<String> withoutHandler,
-            final boolean isNamed) {
+            final boolean isIdentified) {
         final List<String> doubts = new ArrayList<>();
         final boolean deletes =
                 plan.due().stream().anyMatch(change -> change.action() == Plan.Action.DELETE)
@@ -59,17 +60,38 @@ public final class Doubts {
                                 + REMEDY);
             }
         }
-        if (!isNamed
-                && running.size() > 1
-                && application.functions().stream()
-                        .map(FunctionSpec::name)
-                        .noneMatch(running::contains)) {
+        final List<String> lost =
+                plan.dropped(release -> release.functions().stream().map(FunctionSpec::name));
+        if (!isIdentified && !lost.isEmpty()) {
             doubts.add(
-                    "all functions of application %s would be deleted: if it comes from another template, give this one another --name"
-                                    .formatted(application.name())
+                    "function %s would be deleted, and application %s may come from another template or stage: if so, give this one another --name"
+                                    .formatted(lost.get(0), application.name())
                             + REMEDY);
         }
         return doubts;
+    }
+
+    /**
+     * Returns the refusal to replace the application of another project, or nothing.
+     *
+     * @param isNamed whether the user has given the application's name.
+     */
+    public static List<String> aboutOrigin(
+            final String application,
+            final Origin recorded,
+            final Origin origin,
+            final boolean isNamed) {
+        if (recorded == null || origin.isSameProjectAs(recorded)) {
+            return List.of();
+        }
+        final String cause =
+                "application %s was deployed from %s, but this is %s: to keep both, give this one another --name; to replace it, give "
+                        .formatted(application, recorded, origin);
+        if (origin.isComparableWith(recorded)) {
+            return List.of(cause + "--take-over");
+        }
+        // Without a repository, a second directory may be a copy of the first, as in a CI job.
+        return isNamed ? List.of() : List.of(cause + "--name " + application + " or --take-over");
     }
 
     private static boolean losesRoutes(final Release current, final Release wanted) {

@@ -7,6 +7,7 @@ import io.berth.deploy.AppCluster;
 import io.berth.deploy.AppRecord;
 import io.berth.deploy.Doubts;
 import io.berth.deploy.Forecast;
+import io.berth.deploy.Origin;
 import io.berth.deploy.Plan;
 import io.berth.deploy.QueueBrokers;
 import io.berth.deploy.Release;
@@ -25,8 +26,10 @@ import io.berth.ops.code.ChangeWatch;
 import io.berth.ops.command.LocalStart;
 import io.berth.ops.output.ProgressLine;
 import io.berth.templates.Application;
+import io.berth.templates.FunctionSpec;
 import io.berth.templates.MissingValue;
 import io.berth.templates.QueueBroker;
+import io.berth.templates.project.Templates;
 import io.berth.text.PlainText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,6 +74,11 @@ public final class DeployCommand extends AppCommand {
             description =
                     "Deploy even if the plan looks like a mistake, such as a misspelt key that would delete a function.")
     private boolean isForced;
+
+    @Option(
+            names = "--take-over",
+            description = "Replace an application that was deployed from another project.")
+    private boolean takesOver;
 
     @Mixin private BuildOptions builds;
 
@@ -142,7 +150,7 @@ public final class DeployCommand extends AppCommand {
     private void runOnce() throws IOException {
         record = AppRecord.NONE;
         read(Map.of());
-        source.stageWarning(application.name()).ifPresent(output::warn);
+        source.checkStage(application.name());
         try (CodePacks packs = new CodePacks(builds, output);
                 Cleanup onCtrlC = new Cleanup("berth-deploy-files", packs::close)) {
             if (safeguards.skipsStartCheck) {
@@ -337,20 +345,40 @@ public final class DeployCommand extends AppCommand {
                                 application, packs.functionCode(), packs.layerCode(), parameters),
                         cluster == null ? List.of() : cluster.apps.known(record),
                         cluster);
-        if (cluster != null && !isForced && application.missing().isEmpty()) {
-            cluster.apps
-                    .load(record.current())
-                    .ifPresent(
-                            current ->
-                                    plan.addObstacles(
-                                            Doubts.about(
-                                                    current,
-                                                    plan,
-                                                    application,
-                                                    packs.withoutHandler(),
-                                                    source.isNamed())));
+        if (cluster == null) {
+            return plan;
+        }
+        if (!takesOver) {
+            plan.addObstacles(
+                    Doubts.aboutOrigin(
+                            application.name(),
+                            record.origin(),
+                            source.origin(),
+                            source.isNamed()));
+        }
+        final Release current = cluster.apps.load(record.current()).orElse(null);
+        if (current != null && !isForced && application.missing().isEmpty()) {
+            plan.addObstacles(
+                    Doubts.about(
+                            current,
+                            plan,
+                            application,
+                            packs.withoutHandler(),
+                            isIdentified(current)));
         }
         return plan;
+    }
+
+    /** A template that shares no function with the release may be another stage or project. */
+    private boolean isIdentified(final Release current) {
+        final Set<String> names =
+                current.functions().stream().map(FunctionSpec::name).collect(Collectors.toSet());
+        final boolean sharesNone =
+                application.functions().stream().map(FunctionSpec::name).noneMatch(names::contains);
+        if (takesOver || source.isNamed()) {
+            return takesOver || !sharesNone || !Templates.hasStages(source.template());
+        }
+        return record.origin() != null && !(sharesNone && names.size() > 1);
     }
 
     private AppReport show(final Plan plan, final CodePacks packs, final List<String> unchecked) {
@@ -392,14 +420,16 @@ public final class DeployCommand extends AppCommand {
             final Release current = cluster.apps.load(record.current()).orElse(null);
             final boolean isSame = current != null && ReleaseFile.isSame(current, plan.wanted);
             final boolean changes = !isSame || !plan.due().isEmpty() || record.holder() != null;
+            final Origin origin = source.origin().succeeding(takesOver ? null : record.origin());
             if (changes) {
                 packs.upload(cluster);
-                carryOut(
-                        plan,
+                final AppRecord.Entry next =
                         isSame
                                 ? record.current()
-                                : cluster.apps.store(plan.wanted, record.nextNumber()),
-                        report);
+                                : cluster.apps.store(plan.wanted, record.nextNumber());
+                carryOut(plan, next.from(origin), report);
+            } else {
+                cluster.apps.recordOrigin(name, record, origin);
             }
             report.outcome(
                     record,

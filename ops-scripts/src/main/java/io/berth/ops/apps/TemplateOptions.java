@@ -1,16 +1,17 @@
 package io.berth.ops.apps;
 
+import io.berth.deploy.Origin;
 import io.berth.ops.cli.Checks;
 import io.berth.templates.Application;
 import io.berth.templates.Inputs;
 import io.berth.templates.QueueBroker;
 import io.berth.templates.project.Templates;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -94,13 +95,16 @@ final class TemplateOptions {
         return name != null;
     }
 
-    /** Returns a warning if the user may believe that {@code --stage} keeps two copies apart. */
-    Optional<String> stageWarning(final String application) {
-        return stripped(stage) == null || Templates.hasStages(template())
-                ? Optional.empty()
-                : Optional.of(
-                        "--stage has no effect on a SAM or CloudFormation template, so every stage is the application %s: give each stage its own --name, such as --name %1$s-%s"
-                                .formatted(application, stripped(stage)));
+    /** Throws if the user may believe that {@code --stage} keeps two copies apart. */
+    void checkStage(final String application) {
+        Checks.check(
+                stripped(stage) == null || Templates.hasStages(template()),
+                "a SAM or CloudFormation template has no stages, so each would replace application %s: instead of --stage, give each its own name, such as --name %1$s-%s"
+                        .formatted(application, stripped(stage)));
+    }
+
+    Origin origin() throws IOException {
+        return Origin.of(Templates.projectOf(template()));
     }
 
     boolean remembers() {

@@ -157,10 +157,10 @@ class DeployCommandTest {
     }
 
     @Test
-    void shouldWarnThatAStageDoesNotSeparateCopiesOfASamTemplate() throws IOException {
+    void shouldRefuseAStageForASamTemplate() throws IOException {
         write("python3.12", "");
-        deploy("--stage=prod");
-        assertHas(said, "give each stage its own --name, such as --name app-prod");
+        assertEquals(2, deploy("--stage=prod"));
+        assertHas(said, "instead of --stage, give each its own name, such as --name app-prod");
 
         Files.delete(dir.resolve("template.yaml"));
         Files.writeString(

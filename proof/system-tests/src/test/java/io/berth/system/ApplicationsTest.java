@@ -265,7 +265,8 @@ class ApplicationsTest extends Applications {
                 "[default.deploy.parameters]\nstack_name = 'typo'\n");
         write("'renamed'", routed("renamed", ""));
         assertRefused(
-                berth.run("deploy", dir), "all functions of application typo would be deleted");
+                berth.run("deploy", dir),
+                "would be deleted, and application typo may come from another template");
         assertEquals("200 fine", get("typo"));
 
         berth.ok("deploy --force", dir);

@@ -160,7 +160,7 @@ final class Projects {
     }
 
     /** Returns the directory of the project, also for the output of {@code sam build}. */
-    private static Path directoryOf(final Path template) {
+    static Path directoryOf(final Path template) {
         final Path file = template.toAbsolutePath().normalize();
         return file.endsWith(BUILT) ? file.getParent().getParent().getParent() : file.getParent();
     }

@@ -37,6 +37,12 @@ public final class Templates {
         return Files.isDirectory(path) ? Projects.templateIn(path, rebuilds) : path;
     }
 
+    /** Returns the directory of a template's project, also if a tool has generated the template. */
+    public static Path projectOf(final Path template) {
+        final Path directory = Projects.directoryOf(template);
+        return directory.endsWith("cdk.out") ? directory.getParent() : directory;
+    }
+
     /** Returns whether the template is a file of the Serverless Framework, which has stages. */
     public static boolean hasStages(final Path template) {
         return ServerlessReader.recognises(Documents.parse(template, Documents.text(template)));
