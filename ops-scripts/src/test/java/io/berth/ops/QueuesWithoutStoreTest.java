@@ -12,6 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A template with a queue deploys as in release 0.3 where the cluster cannot create the queue. */
 class QueuesWithoutStoreTest {
+    private static final String DEPLOY = "deploy --name shop --no-start-check";
+
     @TempDir private Path directory;
 
     private Path template(final String variables) throws IOException {
@@ -37,19 +39,16 @@ class QueuesWithoutStoreTest {
         MemoryCluster.writeCode(directory);
         try (MemoryCluster cluster = new MemoryCluster(3)) {
             cluster.hasEventStore = hasOldStore;
-            final String unused = cluster.berth("deploy --name shop", template("")).ok().out();
+            final String unused = cluster.berth(DEPLOY, template("")).ok().out();
             assertTrue(unused.contains(remedy), unused);
 
             final Path referring = template("URL: !Ref Jobs");
-            final MemoryCluster.Result asked = cluster.berth("deploy --name shop", referring);
+            final MemoryCluster.Result asked = cluster.berth(DEPLOY, referring);
             assertEquals(2, asked.status());
             assertTrue(asked.out().contains(remedy), asked::toString);
 
-            cluster.berth("deploy --name shop --parameter Jobs=http://own/jobs", referring).ok();
-            assertTrue(
-                    cluster.berth("deploy --name shop", referring)
-                            .out()
-                            .contains("Nothing changed"));
+            cluster.berth(DEPLOY + " --parameter Jobs=http://own/jobs", referring).ok();
+            assertTrue(cluster.berth(DEPLOY, referring).out().contains("Nothing changed"));
             assertEquals(
                     "http://own/jobs",
                     cluster.shown("shop-Fn").json().at("/Environment/Variables/URL").asText());

@@ -122,4 +122,21 @@ class SafeDeploymentsTest {
                 deploy(service, "--name shop --stage test"));
         cluster.shown("shop-prod-f").ok();
     }
+
+    @Test
+    void shouldNotMoveAnAliasToCodeThatNoWorkerCanStart() throws IOException {
+        deploy(write("shop", function("F", "AutoPublishAlias: live"))).ok();
+        assertSays(
+                1,
+                "cannot be checked, because no worker has its runtime, labels and memory: correct that, or give --no-start-check; nothing was changed",
+                cluster.berth(
+                        "deploy",
+                        write("shop", function("F", "AutoPublishAlias: live, MemorySize: 256"))));
+        assertEquals(
+                "1",
+                cluster.api("GET", "backend-F/aliases/live", "")
+                        .json()
+                        .path("FunctionVersion")
+                        .asText());
+    }
 }

@@ -18,7 +18,8 @@ import java.util.function.Supplier;
 
 /**
  * Starts the changed functions of a plan once, each as a {@link Trial}, before the plan is carried
- * out. A function that the cluster has no means to start is passed over with a warning.
+ * out. A function that the cluster has no means to start fails the check too, unless it takes no
+ * calls.
  */
 public final class StartCheck {
     /** More starts at once would take the CPU from calls, and could make each other time out. */
@@ -36,6 +37,8 @@ public final class StartCheck {
     private static final Duration STOP_TIME = Duration.ofSeconds(2);
 
     private static final int MAX_NAMED = 5;
+
+    private static final String DISABLED = "the reserved concurrency is 0";
 
     /** A changed function. {@code settings} stores its manifest, so it is asked only once. */
     record Candidate(String function, boolean isDisabled, Supplier<FunctionSettings> settings) {}
@@ -72,7 +75,8 @@ public final class StartCheck {
     }
 
     /**
-     * Throws if a function cannot start. No further trial begins after a failure.
+     * Throws unless every function that takes calls has started. No further trial begins after a
+     * failure.
      *
      * @param heartbeat runs often, and throws to end the check.
      */
@@ -102,14 +106,21 @@ public final class StartCheck {
     }
 
     private boolean hasMore() {
-        return (next != null || !candidates.isEmpty()) && with(Outcome.FAILED).isEmpty();
+        return (next != null || !candidates.isEmpty())
+                && results.stream().allMatch(StartCheck::passes);
+    }
+
+    /** A disabled function gets no calls, and is checked by the deployment that enables it. */
+    private static boolean passes(final Result result) {
+        return result.outcome() == Outcome.STARTED
+                || result.outcome() == Outcome.SKIPPED && result.reason().equals(DISABLED);
     }
 
     private void beginNext() {
         if (next == null) {
             final Candidate candidate = candidates.remove();
             if (candidate.isDisabled()) {
-                skip(candidate.function(), "the reserved concurrency is 0");
+                skip(candidate.function(), DISABLED);
                 return;
             }
             if (!Trial.clear(cluster, candidate.function())) {
@@ -162,7 +173,7 @@ public final class StartCheck {
         }
         if (!placeable.contains(trial)) {
             if (!WorkerLabels.mayRun(cluster.catalog.nodes, trial.settings)) {
-                end(trial, Outcome.SKIPPED, "no worker is eligible");
+                end(trial, Outcome.SKIPPED, "no worker has its runtime, labels and memory");
                 return;
             }
             placeable.add(trial);
@@ -195,17 +206,25 @@ public final class StartCheck {
     }
 
     private void report() {
-        final Map<String, List<String>> skipped = new LinkedHashMap<>();
-        for (final Result result : with(Outcome.SKIPPED)) {
-            skipped.computeIfAbsent(result.reason(), any -> new ArrayList<>())
-                    .add(result.function());
+        reportFailures(with(Outcome.FAILED));
+        final List<Result> skipped = with(Outcome.SKIPPED);
+        for (final Result result : skipped) {
+            if (!passes(result)) {
+                throw new Failure(
+                        "the start of %s cannot be checked, because %s: correct that, or give --no-start-check"
+                                .formatted(result.function(), result.reason()));
+            }
         }
-        skipped.forEach(
-                (reason, functions) ->
-                        cluster.warn(
-                                "the start of %s was not checked: %s"
-                                        .formatted(names(functions), reason)));
-        final List<Result> failed = with(Outcome.FAILED);
+        if (!skipped.isEmpty()) {
+            cluster.warn(
+                    "the start of %s was not checked: %s"
+                            .formatted(
+                                    names(skipped.stream().map(Result::function).toList()),
+                                    DISABLED));
+        }
+    }
+
+    private void reportFailures(final List<Result> failed) {
         if (failed.isEmpty()) {
             return;
         }

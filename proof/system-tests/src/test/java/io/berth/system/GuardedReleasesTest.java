@@ -168,30 +168,28 @@ class GuardedReleasesTest extends Applications {
     }
 
     @Test
-    void shouldWarnAndProceedIfTheClusterCannotStartAFunction() throws IOException {
+    void shouldChangeNothingIfTheClusterCannotStartAFunctionThatTakesCalls() throws IOException {
         berth.ok("deploy --name idle", write("", "''", function("away", "")));
         berth.ok("functions set away --label gpu");
-        write(
-                BROKEN,
-                "''",
-                function("away", ""),
-                function("paused", "ReservedConcurrentExecutions: 0"));
-        final String warnings = berth.expect(0, "deploy --name idle", dir).err();
         assertHasRow(
-                warnings,
-                "the start of away was not checked: no worker is eligible",
-                "the start of paused was not checked: the reserved concurrency is 0");
+                berth.expect(1, "deploy --name idle", write(BROKEN, "''", function("away", "")))
+                        .err(),
+                "the start of away cannot be checked, because no worker has its runtime, labels and memory",
+                "release 1 keeps serving");
+        write(BROKEN, "''", function("away", "ReservedConcurrentExecutions: 0"));
+        assertHasRow(
+                berth.expect(0, "deploy --name idle", dir).err(),
+                "the start of away was not checked: the reserved concurrency is 0");
 
         berth.ok("tenants set small --memory-quota 128");
         berth.ok("deploy --name tight --tenant small", write("", "'old'", function("one", "")));
         berth.ok("invoke small/one {}");
+        write("", "'new'", function("one", ""));
         assertHasRow(
-                berth.expect(
-                                0,
-                                "deploy --name tight --tenant small",
-                                write("", "'new'", function("one", "")))
-                        .err(),
+                berth.expect(1, "deploy --name tight --tenant small", dir).err(),
                 "the tenant's memory quota has no room");
+        assertHasRow(berth.ok("invoke small/one {}"), "old");
+        berth.ok("deploy --name tight --tenant small --no-start-check", dir);
         assertHasRow(berth.ok("invoke small/one {}"), "new");
     }
 
