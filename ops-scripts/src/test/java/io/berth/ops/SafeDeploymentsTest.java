@@ -4,6 +4,10 @@ import static io.berth.ops.MemoryCluster.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.aws.FunctionName;
+import io.berth.catalog.Change;
+import io.berth.catalog.ServerFunctions;
+import io.berth.catalog.SiteCatalog;
 import io.berth.catalog.TenantDocuments;
 import io.berth.placement.state.FeatureLevel;
 import java.io.IOException;
@@ -121,6 +125,59 @@ class SafeDeploymentsTest {
                 "function shop-prod-f would be deleted",
                 deploy(service, "--name shop --stage test"));
         cluster.shown("shop-prod-f").ok();
+    }
+
+    private void attach(final String pool) {
+        cluster.catalog.change(
+                new FunctionName(MemoryCluster.TENANT, pool),
+                any ->
+                        new Change.Deploy(
+                                ServerFunctions.defaults(MemoryCluster.TENANT, pool, true)));
+    }
+
+    private String formatsOf(final String site) throws IOException {
+        return new SiteCatalog(cluster.catalog.storage, false)
+                .list(MemoryCluster.TENANT).get(site).routes().stream()
+                        .map(route -> route.path() + ' ' + route.format())
+                        .toList()
+                        .toString();
+    }
+
+    @Test
+    void shouldPassHttpThroughToAttachedServersWheneverTheirRouteWasMade() throws IOException {
+        final String path =
+                "/%s: {get: {x-amazon-apigateway-integration: {type: aws_proxy, uri: '%s'}}}";
+        final Path project =
+                write(
+                        "shop",
+                        function("F", ""),
+                        "  Api: {Type: 'AWS::ApiGatewayV2::Api', Properties: {Body: {paths: {%s, %s, %s}}}}"
+                                .formatted(
+                                        path.formatted("code", "backend-F"),
+                                        path.formatted("early", "early"),
+                                        path.formatted("late", "late")));
+        attach("early");
+        deploy(project).ok();
+        assertEquals("[/code 2.0, /early http, /late 2.0]", formatsOf("backend"));
+
+        attach("late");
+        ServerFunctions.passRoutesThrough(cluster.catalog, MemoryCluster.TENANT, "late");
+        assertEquals("[/code 2.0, /early http, /late http]", formatsOf("backend"));
+        assertSays(0, "Nothing changed", deploy(project));
+
+        cluster.api("POST", "early/aliases", "{'Name':'live','FunctionVersion':'$LATEST'}").ok();
+        cluster.berth("routes add manual GET /alias early:live").ok();
+        assertEquals("[/alias http]", formatsOf("manual"));
+
+        assertSays(
+                1,
+                "the format http of route $default is for attached servers",
+                deploy(
+                        write(
+                                "shop",
+                                function(
+                                        "F",
+                                        "Events: {A: {Type: HttpApi, Properties: {PayloadFormatVersion: http}}}"))));
     }
 
     @Test

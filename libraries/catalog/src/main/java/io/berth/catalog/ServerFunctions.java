@@ -1,5 +1,7 @@
 package io.berth.catalog;
 
+import io.berth.aws.FunctionName;
+import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.errors.UserError;
 import io.berth.schemas.protocol.SandboxKind;
@@ -31,6 +33,37 @@ public final class ServerFunctions {
 
     public static boolean hasServers(final FunctionSettings function) {
         return function.kind() == SandboxKind.SERVER;
+    }
+
+    /** Returns whether the routes to {@code NAME} or {@code NAME:ALIAS} must pass HTTP through. */
+    public static boolean takesHttp(
+            final Catalog catalog, final String tenant, final String function) {
+        final FunctionInfo found =
+                catalog.find(new FunctionName(tenant, function.split(":", 2)[0]));
+        return found != null && found.settings().takesHttp();
+    }
+
+    /** Makes the routes that are older than a function of attached servers pass HTTP through. */
+    public static void passRoutesThrough(
+            final Catalog catalog, final String tenant, final String function) {
+        FunctionFiles.access(
+                () ->
+                        new SiteCatalog(catalog.storage, false)
+                                .change(
+                                        tenant,
+                                        "pass-routes-through:" + function,
+                                        sites ->
+                                                sites.replaceAll(
+                                                        (name, site) ->
+                                                                site.passingHttpTo(
+                                                                        callee ->
+                                                                                callee
+                                                                                        .split(
+                                                                                                ":",
+                                                                                                2)[
+                                                                                        0]
+                                                                                        .equals(
+                                                                                                function)))));
     }
 
     /** Returns the error for an attempt to give such a function code, or what belongs to code. */

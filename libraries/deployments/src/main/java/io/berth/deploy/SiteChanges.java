@@ -1,5 +1,6 @@
 package io.berth.deploy;
 
+import io.berth.catalog.ServerFunctions;
 import io.berth.catalog.SiteCatalog;
 import io.berth.routes.ApiKind;
 import io.berth.routes.Authorizer;
@@ -21,10 +22,35 @@ import java.util.stream.Collectors;
 /** Plans an application's sites. They share one step, which switches all of them at once. */
 final class SiteChanges {
     private final Plan plan;
+    private final List<Site> wanted;
     private boolean isSwitched;
 
     SiteChanges(final Plan plan) {
         this.plan = plan;
+        // A template has no format for attached servers, so the function decides.
+        final Set<String> passed =
+                plan.wanted.sites().stream()
+                        .flatMap(site -> site.routes().stream())
+                        .map(HttpRoute::function)
+                        .distinct()
+                        .filter(this::takesHttp)
+                        .collect(Collectors.toSet());
+        wanted =
+                plan.wanted.sites().stream()
+                        .map(site -> site.passingHttpTo(passed::contains))
+                        .toList();
+    }
+
+    private boolean takesHttp(final String function) {
+        return plan.cluster != null
+                && !hasCode(function)
+                && ServerFunctions.takesHttp(plan.cluster.catalog, plan.cluster.tenant, function);
+    }
+
+    private boolean hasCode(final String function) {
+        return plan.wanted.functions().stream()
+                .map(FunctionSpec::name)
+                .anyMatch(function.split(":", 2)[0]::equals);
     }
 
     void plan() throws IOException {
@@ -32,18 +58,16 @@ final class SiteChanges {
                 plan.cluster == null
                         ? new TreeMap<>()
                         : plan.cluster.sites.list(plan.cluster.tenant);
-        for (final Site site : plan.wanted.sites()) {
+        for (final Site site : wanted) {
             plan.attempt(null, resourceOf(site), () -> plan(site, live.get(site.name())));
         }
         for (final Site site : live.values()) {
-            if (isOwn(site)
-                    && plan.wanted.sites().stream()
-                            .noneMatch(one -> one.name().equals(site.name()))) {
+            if (isOwn(site) && wanted.stream().noneMatch(one -> one.name().equals(site.name()))) {
                 plan.delete(Plan.Phase.SITES, resourceOf(site), this::switchAll);
             }
         }
         live.values().removeIf(this::isOwn);
-        plan.wanted.sites().forEach(site -> live.put(site.name(), site));
+        wanted.forEach(site -> live.put(site.name(), site));
         for (final FunctionSpec function : plan.wanted.functions()) {
             plan.attempt(
                     function.position(),
@@ -85,6 +109,14 @@ final class SiteChanges {
 
     private void plan(final Site site, final Site now) {
         requireOwn(now);
+        for (final HttpRoute route : site.routes()) {
+            if (route.format() == PayloadFormat.HTTP && hasCode(route.function())) {
+                throw new IllegalArgumentException(
+                        "the format http of route "
+                                + route.key()
+                                + " is for attached servers: write 1.0 or 2.0");
+            }
+        }
         if (plan.cluster != null && !site.equals(now)) {
             Overlaps.warningAbout(site).ifPresent(plan.cluster.notices);
         }
@@ -188,7 +220,7 @@ final class SiteChanges {
                 "set-application-routes:" + plan.application,
                 sites -> {
                     sites.values().removeIf(this::isOwn);
-                    plan.wanted.sites().forEach(site -> requireOwn(sites.put(site.name(), site)));
+                    wanted.forEach(site -> requireOwn(sites.put(site.name(), site)));
                 });
         isSwitched = true;
     }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -109,6 +110,26 @@ public record Site(
 
     public Site withRoutes(final List<HttpRoute> others) {
         return new Site(name, application, hosts, stage, others, api, region);
+    }
+
+    /** Returns the site with the format {@code http} for each route whose function matches. */
+    public Site passingHttpTo(final Predicate<String> functions) {
+        return withRoutes(
+                routes.stream()
+                        .map(
+                                one ->
+                                        functions.test(one.function())
+                                                ? new HttpRoute(
+                                                        one.method(),
+                                                        one.path(),
+                                                        one.function(),
+                                                        PayloadFormat.HTTP,
+                                                        one.authorizer(),
+                                                        one.cors(),
+                                                        one.isStreamed(),
+                                                        one.stickyKey())
+                                                : one)
+                        .toList());
     }
 
     public Site withHosts(final List<String> others) {

@@ -118,6 +118,10 @@ public final class ServersCommand {
                                                                     .describe(read)
                                                                     .settings()
                                                             : initial)));
+            if (before == null && takesHttp) {
+                ServerFunctions.passRoutesThrough(
+                        catalog(cell), function.tenant(), function.name());
+            }
             final FunctionSettings now =
                     cell.describeFunction(function.tenant(), function.name()).settings();
             out.printf(

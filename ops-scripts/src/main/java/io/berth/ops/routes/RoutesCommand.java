@@ -1,9 +1,9 @@
 package io.berth.ops.routes;
 
 import io.berth.aws.FunctionName;
+import io.berth.catalog.ServerFunctions;
 import io.berth.catalog.SiteCatalog;
 import io.berth.catalog.TenantIsolationMode;
-import io.berth.client.FunctionInfo;
 import io.berth.concurrent.Await;
 import io.berth.errors.Failure;
 import io.berth.ops.admin.AdminSession;
@@ -149,10 +149,9 @@ public final class RoutesCommand {
             writeJson(report.json());
         }
 
-        private static boolean takesHttp(
+        private boolean takesHttp(
                 final AdminSession cell, final String owner, final String function) {
-            final FunctionInfo found = cell.findFunction(owner, function);
-            return found != null && found.settings().takesHttp();
+            return ServerFunctions.takesHttp(cell.catalog(output::warn), owner, function);
         }
 
         private boolean hasUrl(final AdminSession cell, final SiteName name) {

@@ -24,6 +24,8 @@ import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +45,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Ordinary HTTP servers behind two front ends and two workers. */
 @Tag("long")
@@ -282,6 +285,21 @@ class AttachedServersTest {
         for (int i = 0; i < 6; i++) {
             assertEquals("200 " + staying.port(), get(i % 2, "drained", ""));
         }
+    }
+
+    @Test
+    void shouldServeDeployedRoutesToServersThatWereAttachedBeforeOrAfter(
+            @TempDir final Path project) throws IOException {
+        final SlotServer server = server();
+        final String api =
+                "Resources: {Api: {Type: 'AWS::ApiGatewayV2::Api', Properties: {Target: pool}}}";
+        final Path template = Files.writeString(project.resolve("template.yaml"), api);
+        cluster.berth().ok("deploy --name before", template);
+        cluster.berth().ok("servers attach pool", server.url());
+        cluster.berth().ok("deploy --name after", template);
+
+        cluster.await("the older route", () -> get(0, "before", "").equals("200 " + server.port()));
+        assertEquals("200 " + server.port(), get(1, "after", ""));
     }
 
     @Test
