@@ -93,13 +93,24 @@ class JwtTemplatesTest {
                     UserPoolArn: [POOL], Identity: {ValidationExpression: w.b} | `` | cognito (https://cognito-idp.eu-west-1.amazonaws.com/p_1 or https://issuer-cognito-idp.eu-west-1.amazonaws.com/p_1, audience matching w.b)
                     UserPoolArn: POOL, AuthorizationScopes: [r] | `` | cognito (https://cognito-idp.eu-west-1.amazonaws.com/p_1 or https://issuer-cognito-idp.eu-west-1.amazonaws.com/p_1, any audience, scope r)
                     UserPoolArn: POOL, AuthorizationScopes: [r] | Authorizer: A, AuthorizationScopes: [] | cognito (https://cognito-idp.eu-west-1.amazonaws.com/p_1 or https://issuer-cognito-idp.eu-west-1.amazonaws.com/p_1, any audience)
-                    UserPoolArn: !GetAtt Pool.Arn | `` | closed (a Cognito authorizer without --parameter A.Issuer=URL)
+                    UserPoolArn: !GetAtt Pool.Arn | `` | closed (a Cognito authorizer without --parameter A.Issuer=URL and --parameter A.Audience=VALUE)
                     UserPoolArn: POOL, Identity: {Heder: X} | `` | closed (the unknown setting Heder)
                     UserPoolArn: POOL | ApiKeyRequired: true | closed (an API key)
                     """)
     void shouldReadTheUserPoolOfARestApi(
             final String authorizer, final String event, final String expected) {
         assertProtection(expected, sam("Api", authorizer, event));
+    }
+
+    @Test
+    void shouldKeepAUserPoolsRoutesClosedForAnotherIssuerUntilTheAudienceIsLimited() {
+        final String issuer = "A.Issuer=https://own.test";
+        final String closed = "closed (a Cognito authorizer without --parameter A.Audience=VALUE)";
+        assertProtection(closed, sam("Api", "UserPoolArn: POOL", "", issuer));
+        assertProtection(closed, sam("Api", "UserPoolArn: [POOL, 'https://own.test']", ""));
+        assertProtection(
+                "cognito (https://own.test, audience matching web)",
+                sam("Api", "UserPoolArn: POOL, Identity: {ValidationExpression: web}", "", issuer));
     }
 
     @Test

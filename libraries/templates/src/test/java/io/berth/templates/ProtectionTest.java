@@ -60,7 +60,7 @@ class ProtectionTest {
                     Auth: {Authorizer: NONE} | Auth: {DefaultAuthorizer: AWS_IAM} | public
                     Auth: {ApiKeyRequired: false} | Auth: {ApiKeyRequired: true} | public
                     `` | Auth: {DefaultAuthorizer: A, Authorizers: {A: {FunctionArn: !GetAtt Fn.Arn}}} | authorizer shop-Fn
-                    `` | Auth: {DefaultAuthorizer: A, Authorizers: {A: {UserPoolArn: !GetAtt Pool.Arn}}} | closed (a Cognito authorizer without --parameter A.Issuer=URL)
+                    `` | Auth: {DefaultAuthorizer: A, Authorizers: {A: {UserPoolArn: !GetAtt Pool.Arn}}} | closed (a Cognito authorizer without --parameter A.Issuer=URL and --parameter A.Audience=VALUE)
                     `` | Auth: {DefaultAuthorizer: A, Authorizers: {A: {FunctionArn: !GetAtt Net.Arn}}} | closed (an authorizer that is left out: it calls Net, which is left out)
                     `` | Auth: {DefaultAuthorizer: A, Authorizers: {A: {FunctionArn: net}}} | closed (an authorizer that is left out: it calls Net, which is left out)
                     `` | Auth: {DefaultAuthorizer: A, Authorizers: {A: {FunctionArn: x, Identity: {Heder: y}}}} | closed (the unknown setting Heder)
@@ -149,7 +149,7 @@ class ProtectionTest {
                     AuthorizationType: AWS_IAM | `` | iam
                     AuthorizationType: NONE, ApiKeyRequired: true | `` | closed (an API key)
                     AuthorizationType: CUSTOM, AuthorizerId: abc123 | `` | closed (an authorizer of the type CUSTOM that is not in this template)
-                    AuthorizerId: !Ref X | X: {Type: 'AWS::ApiGateway::Authorizer', Properties: {Type: COGNITO_USER_POOLS}} | closed (a Cognito authorizer without --parameter X.Issuer=URL)
+                    AuthorizerId: !Ref X | X: {Type: 'AWS::ApiGateway::Authorizer', Properties: {Type: COGNITO_USER_POOLS}} | closed (a Cognito authorizer without --parameter X.Issuer=URL and --parameter X.Audience=VALUE)
                     `` | X: {Type: 'AWS::ApiGateway::BasePathMapping', Properties: {RestApiId: !Ref Api, DomainName: a.example}} | closed (mutual TLS)
                     """)
     void shouldProtectAMethod(final String method, final String resource, final String expected) {

@@ -86,13 +86,24 @@ final class JwtReader {
                     final List<String> issuers = values("Issuer", "URL", pools);
                     final List<String> audiences = given("Audience");
                     pattern.accept();
+                    final String expression = audiences.isEmpty() ? known(pattern).text("") : "";
+                    // A template means any client of its pool, but another provider serves others
+                    // too.
+                    if (audiences.isEmpty() && expression.isEmpty() && !arePools(issuers)) {
+                        wanted.add("--parameter %s.Audience=VALUE".formatted(entry.key()));
+                    }
                     return create(
                             Authorizer.Jwt.Kind.COGNITO,
                             issuersOfPools(issuers),
                             audiences,
-                            audiences.isEmpty() ? known(pattern).text("") : "",
+                            expression,
                             source.get());
                 });
+    }
+
+    private static boolean arePools(final List<String> issuers) {
+        return !issuers.isEmpty()
+                && issuers.stream().map(String::strip).allMatch(USER_POOL.asMatchPredicate());
     }
 
     /** A pool has an original and an updated issuer. The latter must not exceed a route's limit. */

@@ -215,8 +215,8 @@ class ServerlessRoutesTest {
             httpApi | {name: login, type: jwt, scopes: [r]} | type: jwt, identitySource: $request.header.Authorization, issuerUrl: 'https://a.test', audience: [a, b] | jwt (https://a.test, audience a or b, scope r)
             httpApi | login | issuerUrl: '${env:UNSET}', audience: ['${ssm:/app}'] | closed (a JWT authorizer without --parameter HttpApiAuthorizerLogin.Issuer=URL and --parameter HttpApiAuthorizerLogin.Audience=VALUE)
             http | {arn: 'arn:aws:cognito-idp:us-east-1:1:userpool/a', scopes: [r], claims: [email]} | `` | cognito (https://cognito-idp.us-east-1.amazonaws.com/a or https://issuer-cognito-idp.us-east-1.amazonaws.com/a, any audience, scope r)
-            http | {name: users, type: COGNITO_USER_POOLS, arn: !ImportValue pool} | `` | closed (a Cognito authorizer without --parameter UsersApiGatewayAuthorizer.Issuer=URL)
-            http | {name: users, type: COGNITO_USER_POOLS, arn: '${env:UNSET}'} | `` | closed (a Cognito authorizer without --parameter UsersApiGatewayAuthorizer.Issuer=URL)
+            http | {name: users, type: COGNITO_USER_POOLS, arn: !ImportValue pool} | `` | closed (a Cognito authorizer without --parameter UsersApiGatewayAuthorizer.Issuer=URL and --parameter UsersApiGatewayAuthorizer.Audience=VALUE)
+            http | {name: users, type: COGNITO_USER_POOLS, arn: '${env:UNSET}'} | `` | closed (a Cognito authorizer without --parameter UsersApiGatewayAuthorizer.Issuer=URL and --parameter UsersApiGatewayAuthorizer.Audience=VALUE)
             """)
     void shouldReadJwtAndCognitoAuthorizersWithoutRequiringAValue(
             final String type, final String own, final String login, final String expected) {
