@@ -105,6 +105,8 @@ record ServiceFunction(Service service, String key) {
                         Nodes.wrapped("TargetArn", function.get("onError")),
                         "RecursiveLoop",
                         recursion(),
+                        "TenancyConfig",
+                        tenancy(),
                         "LoggingConfig",
                         logging());
         function.note("dependsOn", "Berth creates what an application needs in its own order");
@@ -131,6 +133,15 @@ record ServiceFunction(Service service, String key) {
         entries.putAll(section().needed(name).entries());
         entries.values().removeIf(Node::isAbsent);
         return entries;
+    }
+
+    /** A misspelt key must not turn the isolation off, because it cannot be added later. */
+    private Node tenancy() {
+        return section().needed("tenancy").isAbsent()
+                ? null
+                : Nodes.wrapped(
+                        "TenantIsolationMode",
+                        Nodes.or(section().section("tenancy").get("mode"), "per_tenant"));
     }
 
     private String recursion() {

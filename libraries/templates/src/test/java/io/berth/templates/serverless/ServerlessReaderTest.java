@@ -85,6 +85,26 @@ class ServerlessReaderTest {
         project = new Project(directory);
     }
 
+    @Test
+    void shouldIsolateTenantsWheneverAFunctionHasATenancy() {
+        final Application application =
+                project.read(
+                        "",
+                        """
+                        functions:
+                          a: {handler: a.h, tenancy: {mode: per_tenant}}
+                          b: {handler: a.h, tenancy: {mod: per_tenant}}
+                          c: {handler: a.h}
+                        """);
+        assertEquals(
+                List.of(true, true, false),
+                application.functions().stream().map(FunctionSpec::isolatesTenantIds).toList());
+        assertEquals(List.of("5 functions.b.tenancy.mod"), Project.omissions(application, true));
+        assertTrue(
+                project.refusal("", "functions: {a: {handler: a.h, tenancy: {mode: shared}}}")
+                        .contains("PER_TENANT"));
+    }
+
     private Application whole() {
         return project.read(
                 "runtime: python3.12, region: eu-west-1, environment: {A: 1, B: shared}", SERVICE);
