@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <!-- Payload stream between client and worker. Ids are never reused; a released message only grows, by fields that are appended with sinceVersion. -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
-                   package="io.berth.schemas.payload" id="7302" version="5" semanticVersion="1.0.0"
+                   package="io.berth.schemas.payload" id="7302" version="6" semanticVersion="1.0.0"
                    description="Payload and result, direct between client and worker" byteOrder="littleEndian">
   <types>
     <composite name="messageHeader" description="Template id and length of the root block">

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <!-- Client, worker and admin protocol. Ids are never reused; a released message only grows, by fields and groups that are appended with sinceVersion; see docs/internals/protocol/. -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
-                   package="io.berth.schemas.protocol" id="7301" version="5" semanticVersion="1.0.0"
+                   package="io.berth.schemas.protocol" id="7301" version="6" semanticVersion="1.0.0"
                    description="Messages between clients, workers, operators and the balancer" byteOrder="littleEndian">
   <types>
     <composite name="messageHeader" description="Template id and length of the root block">

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <!-- Snapshot of the placement state machine. Sections in the order of their template ids; a SnapshotEnd closes it. -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
-                   package="io.berth.schemas.snapshot" id="7303" version="5" semanticVersion="1.0.0"
+                   package="io.berth.schemas.snapshot" id="7303" version="6" semanticVersion="1.0.0"
                    description="Snapshot records" byteOrder="littleEndian">
   <types>
     <composite name="messageHeader" description="Template id and length of the root block">

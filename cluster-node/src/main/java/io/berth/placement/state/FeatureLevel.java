@@ -22,7 +22,7 @@ public final class FeatureLevel {
     public static final int FEWER_STARTS = 5;
 
     /** The highest level that this release supports; new clusters start with it. */
-    public static final int NEWEST = 5;
+    public static final int NEWEST = 6;
 
     private int inForce = FIRST;
 

@@ -21,33 +21,33 @@ class FeatureLevelsTest {
     void shouldNotTakeANodeThatStartsForAnOlderVersion() {
         assertEquals(
                 "feature level unknown: the nodes are starting",
-                describe(node(0, 0, 0, 5), node(1, 0, 0, 0)));
+                describe(node(0, 0, 0, 6), node(1, 0, 0, 0)));
         assertEquals(
-                "feature level 1; level 5 is not possible yet: node 1 is starting",
-                describe(node(0, 1, 1, 5), node(1, 0, 0, 0)));
+                "feature level 1; level 6 is not possible yet: node 1 is starting",
+                describe(node(0, 1, 1, 6), node(1, 0, 0, 0)));
     }
 
     @Test
     void shouldSayWhetherTheNewestLevelIsPossibleAndWhyNotIfNot() {
-        assertEquals("feature level 5", describe(node(0, 5, 5, 5), node(1, 5, 5, 5)));
+        assertEquals("feature level 6", describe(node(0, 6, 6, 6), node(1, 6, 6, 6)));
         assertEquals(
-                "feature level 1; level 5 is possible: berth policy set --feature-level 5",
-                describe(node(0, 1, 1, 5), node(1, 1, 1, 5)));
+                "feature level 1; level 6 is possible: berth policy set --feature-level 6",
+                describe(node(0, 1, 1, 6), node(1, 1, 1, 6)));
         assertEquals(
-                "feature level 2; level 5 is not possible yet: node 1 runs an older version",
-                describe(node(0, 2, 2, 5), node(1, 2, 2, 2)));
+                "feature level 2; level 6 is not possible yet: node 1 runs an older version",
+                describe(node(0, 2, 2, 6), node(1, 2, 2, 2)));
         assertEquals(
-                "feature level 1; level 5 is not possible yet: node 0 is not running",
-                describe(node(0, -1, -1, -1), node(1, 1, 1, 5)));
+                "feature level 1; level 6 is not possible yet: node 0 is not running",
+                describe(node(0, -1, -1, -1), node(1, 1, 1, 6)));
         assertEquals(
-                "feature level 2; level 5 takes effect with the next leader, at the latest when all nodes have been restarted",
-                describe(node(0, 2, 5, 5), node(1, 2, 5, 5)));
+                "feature level 2; level 6 takes effect with the next leader, at the latest when all nodes have been restarted",
+                describe(node(0, 2, 6, 6), node(1, 2, 6, 6)));
     }
 
     @Test
     void shouldOfferTheHighestLevelThatAllNodesKnow() {
         assertEquals(
-                "feature level 1; level 2 is possible: berth policy set --feature-level 2; level 5 is not possible yet: node 1 runs an older version",
-                describe(node(0, 1, 1, 5), node(1, 1, 1, 2)));
+                "feature level 1; level 2 is possible: berth policy set --feature-level 2; level 6 is not possible yet: node 1 runs an older version",
+                describe(node(0, 1, 1, 6), node(1, 1, 1, 2)));
     }
 }

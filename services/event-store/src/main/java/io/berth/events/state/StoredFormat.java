@@ -28,7 +28,7 @@ public final class StoredFormat {
     public static final int FIRST_LEVEL = 3;
 
     /** The highest level that this version supports, which is also that of its nodes. */
-    public static final int NEWEST_LEVEL = 5;
+    public static final int NEWEST_LEVEL = 6;
 
     private static final Map<Integer, ObjectMapper> MAPPERS = new ConcurrentHashMap<>();
 
