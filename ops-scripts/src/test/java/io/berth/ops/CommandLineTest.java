@@ -63,6 +63,7 @@ class CommandLineTest {
                 "functions deploy md | unknown command 'deploy'; to deploy code, use 'berth run'",
                 "status | did you mean 'berth cluster status' or 'berth backups status'?",
                 "keys expire ann 3M --dir DIR | '3M' is ambiguous",
+                "backups enable /var/tmp/b --ingress 127.0.0.1:9 | or add --allow-temporary",
                 "functons list | did you mean 'berth functions'?",
                 "cluster stat | unknown command 'stat'; did you mean 'berth cluster st"
             })

@@ -174,6 +174,11 @@ public final class BackupsCommand {
                 description = "How many backups to keep, up to 1000 (default: as before, or 28).")
         private Integer keep;
 
+        @Option(
+                names = "--allow-temporary",
+                description = "Accept a directory below /tmp, /var/tmp, /run or /dev/shm.")
+        private boolean allowsTemporary;
+
         private BackupLocation location;
         private BackupLocation.Login login;
 
@@ -187,12 +192,12 @@ public final class BackupsCommand {
                     "--every is 1m to 7d");
             location = options.locationOf(to);
             login = options.loginFor(location);
-            if (!connection.isLocal()
-                    && location.to().matches("/(tmp|var/tmp|run|dev/shm)(/.*)?")) {
-                output.warn(
-                        location.to()
-                                + " is temporary, so its backups may vanish when a host or its node restarts");
-            }
+            Checks.check(
+                    allowsTemporary
+                            || connection.isLocal()
+                            || !location.to().matches("/(tmp|var/tmp|run|dev/shm)(/.*)?"),
+                    location.to()
+                            + " is temporary, so its backups may vanish when a host or its node restarts: choose another location, or add --allow-temporary");
         }
 
         @Override

@@ -28,7 +28,9 @@ import java.util.regex.Pattern;
  * name.
  */
 public final class BackupRepository implements AutoCloseable {
-    private static final String INDEXES = "backups";
+    static final String INDEXES = "backups";
+    static final String PROBES = "probe";
+
     private static final Pattern NAME = Pattern.compile("\\d{8}T\\d{6}Z-[0-9a-f]{8}");
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT)
@@ -171,13 +173,17 @@ public final class BackupRepository implements AutoCloseable {
 
     /** Throws unless objects can be written, listed, read and deleted. */
     void probe() throws IOException {
-        final String object = "probe/" + UUID.randomUUID();
+        final String object = PROBES + '/' + UUID.randomUUID();
         store.put(object, new byte[1]);
-        final boolean isKept = !store.list("probe").isEmpty() && store.get(object).isPresent();
+        final boolean isKept = !store.list(PROBES).isEmpty() && store.get(object).isPresent();
         store.delete(object);
         if (!isKept) {
             throw new IOException(location + " does not return what was written there");
         }
+    }
+
+    void requireTested() throws IOException {
+        store.requireTested();
     }
 
     /** Returns the stored lengths of the pieces under the current key, by their IDs. */

@@ -31,6 +31,7 @@ final class BackupUpload implements SnapshotBackup.Target {
 
     BackupUpload(final BackupRepository repository) throws IOException {
         this.repository = repository;
+        repository.requireTested();
         stored = repository.pieces();
     }
 
@@ -121,7 +122,7 @@ final class BackupUpload implements SnapshotBackup.Target {
         final Map<String, Long> now = repository.pieces();
         if (!index.pieces().allMatch(piece -> isIn(now, piece))) {
             throw new IOException(
-                    "the store has lost a part of the backup: check that no rule or other cluster deletes its objects");
+                    "the store has lost a part of the backup: check that no rule or other cluster deletes or archives its objects");
         }
         return repository.put(time, index);
     }

@@ -63,6 +63,17 @@ record DirectoryObjects(Path root) implements ObjectStore {
         return lengths;
     }
 
+    /** A mount point exists without its disk too, but then lacks what the test has left. */
+    @Override
+    public void requireTested() throws IOException {
+        if (!Files.isDirectory(resolve(BackupRepository.PROBES))
+                && !Files.isDirectory(resolve(BackupRepository.INDEXES))) {
+            throw new IOException(
+                    root
+                            + " on the leader's host is not the storage that 'berth backups enable' has tested: mount the same one on every node's host, or repeat that command");
+        }
+    }
+
     @Override
     public void delete(final String name) throws IOException {
         Files.deleteIfExists(resolve(name));

@@ -1,6 +1,7 @@
 package io.berth.registry.backup;
 
 import io.berth.errors.Errors;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,6 +9,7 @@ import java.net.URI;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,14 +20,20 @@ import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.regions.PartitionMetadata;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3Configuration;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.InvalidObjectStateException;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.ObjectStorageClass;
+import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
  * Objects in a bucket. The client uses only what the operator has given: no profile, no role of the
@@ -37,6 +45,9 @@ final class S3Objects implements ObjectStore {
 
     /** A socket has no timeout for writing. */
     private static final Duration ATTEMPT_LIMIT = Duration.ofMinutes(10);
+
+    /** Intelligent-Tiering may archive an object after 90 days, and no listing shows that. */
+    private static final Duration SURELY_READABLE = Duration.ofDays(60);
 
     private final BackupLocation location;
     private final String bucket;
@@ -50,13 +61,7 @@ final class S3Objects implements ObjectStore {
         final boolean isOfAws = location.endpoint().isEmpty();
         client =
                 S3Client.builder()
-                        .endpointOverride(
-                                URI.create(
-                                        isOfAws
-                                                ? "https://s3."
-                                                        + location.region()
-                                                        + ".amazonaws.com"
-                                                : location.endpoint()))
+                        .endpointOverride(endpointOf(location))
                         .region(Region.of(location.region()))
                         .credentialsProvider(
                                 StaticCredentialsProvider.create(
@@ -85,6 +90,17 @@ final class S3Objects implements ObjectStore {
                         .build();
     }
 
+    static URI endpointOf(final BackupLocation location) {
+        return URI.create(
+                location.endpoint().isEmpty()
+                        ? "https://s3.%s.%s"
+                                .formatted(
+                                        location.region(),
+                                        PartitionMetadata.of(Region.of(location.region()))
+                                                .dnsSuffix())
+                        : location.endpoint());
+    }
+
     @Override
     public void put(final String name, final byte[] content) throws IOException {
         try {
@@ -102,13 +118,33 @@ final class S3Objects implements ObjectStore {
 
     @Override
     public Optional<byte[]> get(final String name) throws IOException {
-        try (InputStream in =
-                client.getObject(request -> request.bucket(bucket).key(prefix + name))) {
-            return Optional.of(in.readNBytes(MAX_BYTES));
+        try {
+            return Optional.of(
+                    client.getObject(
+                            request -> request.bucket(bucket).key(prefix + name), S3Objects::read));
         } catch (final NoSuchKeyException absent) {
             return Optional.empty();
-        } catch (final SdkException | UncheckedIOException | IOException failure) {
+        } catch (final InvalidObjectStateException archived) {
+            throw new IOException(
+                    "%s has archived %s: restore the objects below that prefix with the store's tools, and exempt it from lifecycle rules"
+                            .formatted(location, name),
+                    archived);
+        } catch (final SdkException | UncheckedIOException failure) {
             throw explain(failure);
+        }
+    }
+
+    /** The SDK retries a download only if its body is read here, and fails with this exception. */
+    private static byte[] read(final GetObjectResponse response, final InputStream body) {
+        try {
+            final byte[] content = body.readNBytes(MAX_BYTES);
+            if (response.contentLength() != null
+                    && content.length < Math.min(response.contentLength(), MAX_BYTES)) {
+                throw new EOFException("the download was cut");
+            }
+            return content;
+        } catch (final IOException cut) {
+            throw RetryableException.create("the download was cut", cut);
         }
     }
 
@@ -122,11 +158,24 @@ final class S3Objects implements ObjectStore {
                     .forEach(
                             object ->
                                     lengths.put(
-                                            object.key().substring(start.length()), object.size()));
+                                            object.key().substring(start.length()),
+                                            lengthOf(object)));
             return lengths;
         } catch (final SdkException | UncheckedIOException failure) {
             throw explain(failure);
         }
+    }
+
+    private static long lengthOf(final S3Object object) {
+        final ObjectStorageClass kind = object.storageClass();
+        return kind == ObjectStorageClass.GLACIER
+                        || kind == ObjectStorageClass.DEEP_ARCHIVE
+                        || kind == ObjectStorageClass.INTELLIGENT_TIERING
+                                && object.lastModified()
+                                        .plus(SURELY_READABLE)
+                                        .isBefore(Instant.now())
+                ? ARCHIVED
+                : object.size();
     }
 
     @Override

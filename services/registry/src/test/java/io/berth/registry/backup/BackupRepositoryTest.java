@@ -46,6 +46,7 @@ class BackupRepositoryTest {
     @BeforeEach
     void createCode() throws IOException {
         master = MasterKey.generate();
+        repository().probe();
         final byte[] content = new byte[BackupUpload.PIECE_BYTES + 1_000];
         new Random(1).nextBytes(content);
         code =
@@ -212,6 +213,16 @@ class BackupRepositoryTest {
                 assertThrows(IOException.class, repository()::probe).getMessage(),
                 "mount or create it");
         assertFalse(Files.exists(store));
+    }
+
+    @Test
+    void shouldSendNothingToAMountPointWithoutItsDisk() throws IOException {
+        store = Files.createDirectory(store.resolve("mount"));
+
+        assertHas(
+                assertThrows(IOException.class, () -> send("state")).getMessage(),
+                "mount the same one on every node's host");
+        assertEquals(List.of(), objects());
     }
 
     @ParameterizedTest
