@@ -70,6 +70,7 @@ class PublicClusterTest {
                 () -> Collections.disjoint(serials, serials()));
 
         operator.run("berth certificates enable");
+        assertFinds(operator.run("berth certificates replace"), "replaces and revokes 3 public");
         assertOnlyServedHostsAreCertified();
         assertEquals(
                 "308 https://" + SITE + "/a?b=%20",

@@ -43,6 +43,7 @@ import picocli.CommandLine.Option;
 @Subcommands({
     CertificatesCommand.Enable.class,
     CertificatesCommand.ListAll.class,
+    CertificatesCommand.Replace.class,
     CertificatesCommand.Disable.class,
     HelpCommand.class
 })
@@ -229,6 +230,28 @@ public final class CertificatesCommand {
                             ? "The cluster has no ACME server: see 'berth certificates enable --help'."
                             : "The ACME server is " + listing.server());
             return Map.of("server", listing.server(), "hosts", listing.hosts());
+        }
+    }
+
+    @Command(
+            name = "replace",
+            description = {
+                "Replaces all public certificates with ones that have new keys, and then revokes them at the ACME server.",
+                "The leader does that in the background, and each certificate is served until it has the next."
+            })
+    static final class Replace extends AcmeCommand {
+        @Override
+        Map<String, ?> use(final AnyNode nodes, final TenantDocuments documents)
+                throws IOException {
+            nameCell(connection.name());
+            final int count = AcmeAccount.replaceCertificates(documents);
+            out.println(
+                    count == 0
+                            ? "The cluster has no public certificates."
+                            : "The leader replaces and revokes "
+                                    + count
+                                    + " public certificate(s): see 'berth certificates list'.");
+            return Map.of("certificates", count);
         }
     }
 

@@ -50,7 +50,8 @@ public final class Registry implements NodeExtension {
         new LeaveRoutes(node).addTo(control);
         control.route(WorkerRestartRoute.PATH, new WorkerRestartRoute(node));
         new RotationRoutes(node).addTo(control);
-        new AcmeRoutes(node).addTo(control);
+        final AcmeRoutes acme = new AcmeRoutes(node);
+        acme.addTo(control);
         backups = new BackupSchedule(node, control);
         parts.add(
                 new LeaderDuties(
@@ -59,7 +60,9 @@ public final class Registry implements NodeExtension {
                                 "cannot revoke an expired key",
                                 leads -> KeyExpiries.enforce(node, leads),
                                 "cannot schedule a backup",
-                                backups)));
+                                backups,
+                                "cannot continue an order of a certificate",
+                                acme)));
         parts.add(backups);
     }
 

@@ -14,7 +14,10 @@ public record PublicCertificate(String text, String problem) {
     /** Takes the host's {@code name}, and begins an order if the certificate is missing or due. */
     public static final String PATH = "/certificates/public";
 
-    /** Returns when two thirds of a certificate's life are over. */
+    /** Front ends ask at least this often, since a certificate may be replaced at any time. */
+    public static final Duration CHECK_INTERVAL = Duration.ofMinutes(5);
+
+    /** Returns when two thirds of a certificate's life are over, which is its latest renewal. */
     public static Instant renewalOf(final X509Certificate certificate) {
         final Instant end = certificate.getNotAfter().toInstant();
         return end.minus(

@@ -29,13 +29,13 @@ import java.util.stream.Stream;
 public final class AcmeCertificates implements AutoCloseable {
     private static final long PERIOD_MS = 250;
     private static final long HANDSHAKE_WAIT_S = 10;
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(10);
     private static final int MAX_WANTED = 1_024;
 
     private final List<String> apiNames;
     private final Function<String, CompletableFuture<Boolean>> isServed;
     private final Leader leader;
+    private final Duration checkInterval;
     private final Consumer<String> log;
     private final StoredCertificates stored;
     private final Map<String, Host> hosts = new ConcurrentHashMap<>();
@@ -59,9 +59,7 @@ public final class AcmeCertificates implements AutoCloseable {
         private volatile HeldCertificate held;
         private volatile boolean isInUse = true;
 
-        /** The account under which the leader has last confirmed the certificate. */
-        private String confirmedFor;
-
+        /** The account under which it has last asked the leader. */
         private String askedFor;
 
         private long askFromNs = System.nanoTime();
@@ -83,6 +81,17 @@ public final class AcmeCertificates implements AutoCloseable {
             final Function<String, CompletableFuture<Boolean>> isServed,
             final Leader leader,
             final Consumer<String> log) {
+        this(directory, apiNames, isServed, leader, PublicCertificate.CHECK_INTERVAL, log);
+    }
+
+    AcmeCertificates(
+            final Path directory,
+            final List<String> apiNames,
+            final Function<String, CompletableFuture<Boolean>> isServed,
+            final Leader leader,
+            final Duration checkInterval,
+            final Consumer<String> log) {
+        this.checkInterval = checkInterval;
         this.apiNames =
                 apiNames.stream().filter(name -> !name.equals(HostNames.LOCAL_DOMAIN)).toList();
         this.isServed = isServed;
@@ -170,9 +179,7 @@ public final class AcmeCertificates implements AutoCloseable {
     }
 
     private static boolean isDue(final Host host, final String current) {
-        return (!current.equals(host.askedFor) || System.nanoTime() - host.askFromNs >= 0)
-                && (!current.equals(host.confirmedFor)
-                        || PublicCertificate.renewalOf(host.held.own()).isBefore(Instant.now()));
+        return !current.equals(host.askedFor) || System.nanoTime() - host.askFromNs >= 0;
     }
 
     private void refresh(final String name, final Host host, final String current) {
@@ -188,26 +195,29 @@ public final class AcmeCertificates implements AutoCloseable {
                     host.isInUse ? leader.get(name) : new PublicCertificate("", "");
             if (!response.text().isEmpty()) {
                 hold(name, host, IssuedCertificate.parse(response.text()));
-                host.confirmedFor = current;
             }
             if (!response.problem().isEmpty()) {
                 throw new IOException(response.problem());
             }
             host.askFromNs = System.nanoTime() + pauseOf(host.valid()).toNanos();
         } catch (final IOException | RuntimeException failure) {
-            host.renewals.onFailure(before, Errors.causeOf(failure));
+            // A missed check of a recent certificate is no failed renewal.
+            if (before == null
+                    || PublicCertificate.renewalOf(before.own()).isBefore(Instant.now())) {
+                host.renewals.onFailure(before, Errors.causeOf(failure));
+            }
             host.askFromNs = System.nanoTime() + PAUSE_AFTER_FAILURE.toNanos();
             host.settled.complete(null);
         }
     }
 
     /** The pause shrinks with the time that is left. */
-    private static Duration pauseOf(final HeldCertificate valid) {
+    private Duration pauseOf(final HeldCertificate valid) {
         return valid == null
                 ? Duration.ZERO
                 : Collections.min(
                         List.of(
-                                LONGEST_PAUSE,
+                                checkInterval,
                                 Duration.between(Instant.now(), valid.issued().expires())
                                         .dividedBy(20)));
     }

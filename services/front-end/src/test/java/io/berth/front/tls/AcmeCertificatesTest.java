@@ -37,6 +37,7 @@ class AcmeCertificatesTest {
     private final List<String> log = new CopyOnWriteArrayList<>();
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private volatile PublicCertificate response;
+    private Duration checkInterval = PublicCertificate.CHECK_INTERVAL;
     @AutoClose private AcmeCertificates certificates;
 
     @BeforeEach
@@ -51,6 +52,7 @@ class AcmeCertificatesTest {
                             asked.add(name);
                             return response;
                         },
+                        checkInterval,
                         log::add);
     }
 
@@ -118,6 +120,20 @@ class AcmeCertificatesTest {
 
         response = issued();
         certificates.onAccount("production");
+
+        await(() -> !before.equals(served()));
+        assertEquals(IssuedCertificate.parse(response.text()).own(), served());
+    }
+
+    @Test
+    void shouldTakeACertificateThatTheLeaderHasReplacedEarly() throws IOException {
+        checkInterval = Duration.ofMillis(100);
+        start();
+        response = issued();
+        certificates.onAccount("first");
+        final X509Certificate before = served();
+
+        response = issued();
 
         await(() -> !before.equals(served()));
         assertEquals(IssuedCertificate.parse(response.text()).own(), served());

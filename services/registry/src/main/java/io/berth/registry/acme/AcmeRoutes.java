@@ -1,6 +1,7 @@
 package io.berth.registry.acme;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
 import io.berth.control.ControlRequest;
@@ -10,27 +11,33 @@ import io.berth.errors.Errors;
 import io.berth.node.control.ControlServer;
 import io.berth.registry.access.FrontEndState;
 import io.berth.registry.node.AcmeAccount;
+import io.berth.registry.node.LeaderDuties;
 import io.berth.registry.node.OwnNode;
-import io.berth.registry.node.SealedFiles;
 import io.berth.routes.HostNames;
 import io.berth.wire.Grant;
-import io.berth.wire.NameText;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /** The leader's routes for public certificates. */
-public final class AcmeRoutes {
+public final class AcmeRoutes implements LeaderDuties.Duty {
     /** Takes an {@link Enrolment}. */
     public static final String ENABLE = "/certificates/enable";
 
     /** Returns a {@link Listing}. */
     public static final String LIST = "/certificates/list";
 
+    private static final int THREADS = 4;
+
     private final OwnNode node;
+    private final AcmeStore store;
     private final AcmeOrders orders;
 
     /**
@@ -62,7 +69,24 @@ public final class AcmeRoutes {
 
     public AcmeRoutes(final OwnNode node) {
         this.node = node;
-        orders = new AcmeOrders(node);
+        final ThreadPoolExecutor threads =
+                new ThreadPoolExecutor(
+                        THREADS,
+                        THREADS,
+                        1,
+                        TimeUnit.SECONDS,
+                        new LinkedBlockingQueue<>(),
+                        BackgroundThread.daemons("berth-acme"));
+        threads.allowCoreThreadTimeOut(true);
+        store = new AcmeStore.OfCluster(node);
+        orders = new AcmeOrders(store, threads, InstantSource.system(), node.log());
+    }
+
+    @Override
+    public void run(final boolean leads) throws IOException {
+        if (leads && !store.read().isEmpty()) {
+            orders.resume();
+        }
     }
 
     public void addTo(final ControlServer control) {
@@ -88,16 +112,10 @@ public final class AcmeRoutes {
                             wanted.authorities(),
                             known.get().url(),
                             known.get().thumbprint());
-            node.withLeader(
-                    (leader, documents) -> {
-                        documents.change(
-                                NameText.CLUSTER_TENANT,
-                                AcmeAccount.SECTION,
-                                section -> {
-                                    section.putPOJO(AcmeAccount.ACCOUNT, same);
-                                    return "enable-certificates";
-                                });
-                        return same;
+            store.change(
+                    (section, sealer) -> {
+                        section.putPOJO(AcmeAccount.ACCOUNT, same);
+                        return "enable-certificates";
                     });
         }
 
@@ -113,21 +131,14 @@ public final class AcmeRoutes {
     }
 
     private void store(final AcmeClient.Created created) throws IOException {
-        node.withLeader(
-                (leader, documents) -> {
-                    final JsonNode key =
-                            SealedFiles.put(
-                                    node, documents, "key of the ACME account", created.key());
-                    documents.change(
-                            NameText.CLUSTER_TENANT,
-                            AcmeAccount.SECTION,
-                            section -> {
-                                section.removeAll()
-                                        .putPOJO(AcmeAccount.ACCOUNT, created.account())
-                                        .set(AcmeAccount.KEY, key);
-                                return "enable-certificates";
-                            });
-                    return key;
+        store.change(
+                (section, sealer) -> {
+                    section.removeAll()
+                            .putPOJO(AcmeAccount.ACCOUNT, created.account())
+                            .set(
+                                    AcmeAccount.KEY,
+                                    sealer.seal("key of the ACME account", created.key()));
+                    return "enable-certificates";
                 });
     }
 
@@ -146,7 +157,7 @@ public final class AcmeRoutes {
                                         new Host(
                                                 name,
                                                 Instant.ofEpochSecond(
-                                                                entry.path(AcmeOrders.EXPIRES)
+                                                                entry.path(AcmeAccount.EXPIRES)
                                                                         .asLong())
                                                         .toString(),
                                                 problems.getOrDefault(name, ""))));
