@@ -5,6 +5,7 @@ import io.berth.ops.cli.Checks;
 import io.berth.templates.Application;
 import io.berth.templates.Inputs;
 import io.berth.templates.QueueBroker;
+import io.berth.templates.project.ParameterOverrides;
 import io.berth.templates.project.Templates;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -133,8 +134,8 @@ final class TemplateOptions {
                         values.putAll(
                                 text.startsWith(FILE)
                                         ? ParameterText.ofFile(fileIn(text))
-                                        : ParameterText.ofOverrides(text)));
-        parameters.forEach(text -> values.putAll(ParameterText.ofOne(text)));
+                                        : ParameterOverrides.parse(text)));
+        parameters.forEach(text -> values.putAll(ParameterOverrides.parseOne(text)));
         if (stripped(region) != null) {
             values.put(REGION, stripped(region));
         }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.berth.errors.UserError;
+import io.berth.templates.project.ParameterOverrides;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ class ParameterTextTest {
                 "ParameterKey=Old,UsePreviousValue=true Queue.Arn=a=b 'Title=two words'"
             })
     void shouldReadOverridesAsPeopleTypeThem(final String text) {
-        assertEquals(VALUES, ParameterText.ofOverrides(text));
+        assertEquals(VALUES, ParameterOverrides.parse(text));
     }
 
     @ParameterizedTest
@@ -48,11 +49,11 @@ class ParameterTextTest {
     void shouldRefuseWithoutShowingAValue() throws IOException {
         assertEquals(
                 "a parameter must have the form NAME=VALUE",
-                assertThrows(UserError.class, () -> ParameterText.ofOverrides("secret"))
+                assertThrows(UserError.class, () -> ParameterOverrides.parse("secret"))
                         .getMessage());
         assertEquals(
-                "--parameter-overrides: a value has no closing \"",
-                assertThrows(UserError.class, () -> ParameterText.ofOverrides("A=\"secret"))
+                "the value of a parameter has no closing \"",
+                assertThrows(UserError.class, () -> ParameterOverrides.parse("A=\"secret"))
                         .getMessage());
         final Path file = Files.writeString(dir.resolve("values"), "{\n\"A\": secret}");
         assertEquals(

@@ -10,8 +10,8 @@ import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
 import io.berth.errors.UserError;
 import io.berth.ops.apps.Glob;
-import io.berth.ops.apps.ParameterText;
 import io.berth.ops.code.EnvFile;
+import io.berth.templates.project.ParameterOverrides;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -79,7 +79,7 @@ public final class CodeTarget {
             Findings.checkOneLine(refused);
         }
         try {
-            ParameterText.ofOverrides(new String(input, StandardCharsets.UTF_8));
+            ParameterOverrides.parse(new String(input, StandardCharsets.UTF_8));
         } catch (final UserError refused) {
             Findings.checkOneLine(refused);
         }

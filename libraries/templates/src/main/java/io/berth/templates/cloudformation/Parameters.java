@@ -19,7 +19,7 @@ import java.util.TreeSet;
 
 /** The template's parameters, and the other values that the user gives by name. */
 final class Parameters {
-    private static final String STORED = "AWS::SSM::Parameter::Value";
+
     private static final int MAX_PATTERN = 1_024;
 
     private final Node declared;
@@ -134,7 +134,7 @@ final class Parameters {
     }
 
     private static boolean isStored(final Node declaration) {
-        return declaration.get("Type").text("").startsWith(STORED);
+        return declaration.get("Type").text("").startsWith(StackReader.STORED_PARAMETER);
     }
 
     private static boolean isList(final Node declaration) {

@@ -39,6 +39,9 @@ public final class StackReader {
      */
     public static final String IN_VARIABLE = "Berth::InVariable";
 
+    /** The start of the type of a parameter whose value is in Systems Manager. */
+    public static final String STORED_PARAMETER = "AWS::SSM::Parameter::Value";
+
     public static final int MAX_RESOURCES = 2_000;
 
     private static final List<String> SECTIONS =

@@ -1,10 +1,7 @@
 package io.berth.templates.project;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.berth.routes.HostNames;
 import io.berth.templates.BuildStep;
 import io.berth.templates.Omission;
@@ -14,7 +11,6 @@ import io.berth.templates.TemplateException;
 import io.berth.templates.document.Documents;
 import io.berth.templates.document.Node;
 import io.berth.templates.document.StepSettings;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -35,7 +31,6 @@ final class Projects {
             List.of("serverless.yml", "serverless.yaml", "serverless.json");
     private static final Path BUILT = Path.of(".aws-sam", "build", "template.yaml");
     private static final String CDK_SUFFIX = ".template.json";
-    private static final String SAM_CONFIG = "samconfig.toml";
 
     private Projects() {}
 
@@ -169,10 +164,10 @@ final class Projects {
      * Returns the name of the stack if the project has one, and else that of its directory, with
      * the file's unless that is the usual one.
      */
-    static String nameOf(final Path template) {
+    static String nameOf(final Path template, final String stack) {
         final String file = template.getFileName().toString();
         final Path directory = directoryOf(template);
-        final String stack = samSetting(directory, "stack_name").textValue();
+
         final String name;
         if (file.endsWith(CDK_SUFFIX)) {
             name = file.substring(0, file.length() - CDK_SUFFIX.length());
@@ -188,12 +183,6 @@ final class Projects {
             name = Objects.toString(directory.getFileName(), "");
         }
         return name.matches("[A-Za-z0-9][\\w-]{0,62}") ? name : HostNames.labelOf(name);
-    }
-
-    /** Returns the region that {@code sam deploy} would take from the project, or null. */
-    static String regionOf(final Path template) {
-        final String region = samSetting(directoryOf(template), "region").asText().strip();
-        return region.isEmpty() ? null : region;
     }
 
     /** Returns what {@code sam deploy} would use, but Berth does not. */
@@ -225,68 +214,6 @@ final class Projects {
                                             : "run 'sam build' after each change"),
                             false));
         }
-        syntaxErrorIn(directoryOf(template).resolve(SAM_CONFIG)).ifPresent(omissions::add);
-        if (!samSetting(directoryOf(template), "parameter_overrides").isMissingNode()) {
-            omissions.add(
-                    new Omission(
-                            positionOf(directoryOf(template), "parameter_overrides"),
-                            "parameter_overrides",
-                            "these values are for AWS: give those that apply here with --parameter",
-                            true));
-        }
         return omissions;
-    }
-
-    private static Optional<Omission> syntaxErrorIn(final Path config) {
-        try {
-            new TomlMapper().readTree(Files.isRegularFile(config) ? Documents.text(config) : "");
-            return Optional.empty();
-        } catch (final JacksonException malformed) {
-            final JsonLocation place = malformed.getLocation();
-            return Optional.of(
-                    new Omission(
-                            new Position(config, place == null ? 0 : place.getLineNr()),
-                            "settings such as the region",
-                            "the file is not valid TOML, so only its stack_name is read: correct it",
-                            true));
-        }
-    }
-
-    /** Returns a setting that {@code sam deploy} reads in its default environment. */
-    private static JsonNode samSetting(final Path directory, final String key) {
-        final Path file = directory.resolve(SAM_CONFIG);
-        final JsonNode config =
-                Files.isRegularFile(file) ? parse(Documents.text(file)) : MissingNode.getInstance();
-        final JsonNode value = config.at("/default/deploy/parameters/" + key);
-        return value.isMissingNode() ? config.at("/default/global/parameters/" + key) : value;
-    }
-
-    /**
-     * Of a file with an error, only the table headings and the stack's name count, as in release
-     * 0.3.
-     */
-    private static JsonNode parse(final String text) {
-        final String known =
-                text.replaceAll("(?m)^(?!\\s*(\\[default|\\[\\w+\\.|stack_name)).*$", "");
-        for (final String attempt : List.of(text, known)) {
-            try {
-                return new TomlMapper().readTree(attempt);
-            } catch (final IOException ignored) {
-                // The plan reports the error as an omission.
-            }
-        }
-        return MissingNode.getInstance();
-    }
-
-    private static Position positionOf(final Path directory, final String key) {
-        final Path file = directory.resolve(SAM_CONFIG);
-        return new Position(
-                file,
-                1
-                        + (int)
-                                Documents.text(file)
-                                        .lines()
-                                        .takeWhile(line -> !line.contains(key))
-                                        .count());
     }
 }

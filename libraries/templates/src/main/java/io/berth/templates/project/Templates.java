@@ -14,8 +14,10 @@ import io.berth.templates.serverless.ServerlessReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The entry point for reading a template of any supported kind. */
 public final class Templates {
@@ -61,20 +63,25 @@ public final class Templates {
             return ServerlessReader.read(
                     Documents.parse(template, text, Dialect.SERVERLESS), inputs);
         }
+        final SamConfig config = SamConfig.in(Projects.directoryOf(template));
+        final Map<String, String> parameters = new HashMap<>(inputs.parameters());
+        final Node overridden = withOverrides(root, config.overrides(), parameters);
         final Inputs named =
                 new Inputs(
                         inputs.tenant(),
-                        inputs.name() == null ? Projects.nameOf(template) : inputs.name(),
+                        inputs.name() == null
+                                ? Projects.nameOf(template, config.stackName())
+                                : inputs.name(),
                         inputs.stage(),
-                        inputs.region() == null ? Projects.regionOf(template) : inputs.region(),
-                        inputs.parameters(),
+                        inputs.region() == null ? config.region() : inputs.region(),
+                        parameters,
                         inputs.environment(),
                         inputs.urlOfHost(),
                         inputs.secrets(),
                         inputs.brokerOfRegion(),
                         inputs.leftOut(),
                         inputs.rebuilds());
-        final Application read = StackReader.read(root, named, Map.of());
+        final Application read = StackReader.read(overridden, named, Map.of());
         final List<Omission> omissions = new ArrayList<>(Projects.omissionsOf(template));
         omissions.addAll(read.omissions());
         final BuildStep step = Projects.stepOf(root, omissions::add);
@@ -89,7 +96,32 @@ public final class Templates {
                 read.outputs(),
                 List.copyOf(omissions),
                 read.missing(),
-                read.files(),
+                Stream.concat(read.files().stream(), Stream.ofNullable(config.file())).toList(),
                 step);
+    }
+
+    /**
+     * Adds the overrides to the {@code parameters} that have no value yet. That of a Systems
+     * Manager parameter is its name, so it becomes the default in the template that is returned.
+     */
+    private static Node withOverrides(
+            final Node root,
+            final Map<String, String> overrides,
+            final Map<String, String> parameters) {
+        Node declared = root.get("Parameters");
+        for (final Map.Entry<String, String> override : overrides.entrySet()) {
+            final Node declaration = declared.get(override.getKey());
+            if (declaration.get("Type").text("").startsWith(StackReader.STORED_PARAMETER)) {
+                declared =
+                        declared.with(
+                                override.getKey(),
+                                declaration.with(
+                                        "Default",
+                                        Node.text(declaration.position(), override.getValue())));
+            } else if (!declaration.isAbsent()) {
+                parameters.putIfAbsent(override.getKey(), override.getValue());
+            }
+        }
+        return declared.isAbsent() ? root : root.with("Parameters", declared);
     }
 }

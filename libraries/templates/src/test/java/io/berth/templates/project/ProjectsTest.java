@@ -1,5 +1,6 @@
 package io.berth.templates.project;
 
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -19,6 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ProjectsTest {
@@ -117,7 +119,47 @@ class ProjectsTest {
                 10);
 
         assertEquals("orders", read().name());
-        assertEquals(List.of("parameter_overrides"), Plans.omitted(read(), true));
+        assertEquals(List.of(), Plans.omitted(read(), true));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    toml | [default.deploy.parameters];parameter_overrides = 'Mode="a b" Key=/live/key Gone=1'
+                    toml | [default.global.parameters];parameter_overrides = ["Mode=a b", "ParameterKey=Key,ParameterValue=/live/key"]
+                    toml | [default.deploy.parameters.parameter_overrides];Mode = "a b";Key = "/live/key"
+                    yaml | default: {deploy: {parameters: {parameter_overrides: [Mode=a b, Key: /live/key]}}}
+                    """)
+    void shouldUseTheParameterOverridesOfSamconfigUnlessAValueIsGiven(
+            final String suffix, final String config) throws IOException {
+        final Path template =
+                write(
+                        "template.yaml",
+                        Plans.FUNCTION
+                                + """
+                              Environment: {Variables: {MODE: !Ref Mode, KEY: !Ref Key}}
+                        Parameters:
+                          Mode: {Type: String, Default: test}
+                          Key: {Type: 'AWS::SSM::Parameter::Value<String>', Default: /test/key}
+                        """,
+                        10);
+        final Path file = write("samconfig." + suffix, config.replace(";", "\r\n"), 10);
+
+        final Map<String, String> variables = read().functions().get(0).environment();
+        assertEquals("a b", variables.get("MODE"));
+        assertTrue(variables.get("KEY").contains("live"), variables::toString);
+        assertEquals(List.of(), read().omissions());
+        assertEquals(List.of(template, file), read().files());
+        assertEquals(
+                "own",
+                Templates.read(template, Plans.inputs(null, "Mode=own"))
+                        .functions()
+                        .get(0)
+                        .environment()
+                        .get("MODE"));
     }
 
     @Test
@@ -148,8 +190,7 @@ class ProjectsTest {
     @ValueSource(
             strings = {
                 "[default]\ndeploy.parameters.\"stack_name\" = 'orders'",
-                "\ufeff[default.global.parameters]\r\nstack_name = \"orders\"\r\n",
-                "[default.deploy.parameters]\nregion = unquoted\nstack_name = \"orders\""
+                "\ufeff[default.global.parameters]\r\nstack_name = \"orders\"\r\n"
             })
     void shouldFindTheNameInOtherFormsOfSamconfig(final String text) throws IOException {
         write("template.yaml", Plans.FUNCTION, 10);
@@ -180,15 +221,20 @@ class ProjectsTest {
     }
 
     @Test
-    void shouldReportASamconfigThatDoesNotParse() throws IOException {
+    void shouldRefuseASamconfigWhoseParametersCannotBeRead() throws IOException {
         write("template.yaml", Plans.FUNCTION, 10);
+        write("samconfig.toml", "[default.deploy.parameters]\nregion =\u00a0'eu-west-1'", 10);
+        assertHas(
+                assertThrows(TemplateException.class, this::read).getMessage(),
+                "samconfig.toml:2: this is not valid TOML");
+
         write(
                 "samconfig.toml",
-                "[default.deploy.parameters]\nregion =\u00a0'eu-west-1'\nstack_name = 'orders'",
+                "[default.deploy.parameters]\nparameter_overrides = 'file://values.yaml'",
                 10);
-
-        assertEquals("orders", read().name());
-        assertEquals(List.of("settings such as the region"), Plans.omitted(read(), true));
+        assertHas(
+                assertThrows(TemplateException.class, this::read).getMessage(),
+                "samconfig.toml:2: parameter_overrides: a parameter must have the form NAME=VALUE");
     }
 
     @Test
