@@ -1,6 +1,8 @@
 package io.berth.ops;
 
 import static io.berth.ops.MemoryCluster.assertSays;
+import static io.berth.testing.Texts.assertHasRow;
+import static io.berth.testing.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -108,7 +110,7 @@ class SafeDeploymentsTest {
                             return "test";
                         });
         assertSays(
-                1, "function backend-F would be deleted", deploy(write("wiki", function("G", ""))));
+                1, "function backend-F would be removed", deploy(write("wiki", function("G", ""))));
         assertSays(0, "Nothing changed: application backend stays at release 1", deploy(shop));
         assertSays(1, "give --take-over", deploy(clone("blog", "blog")));
     }
@@ -122,9 +124,74 @@ class SafeDeploymentsTest {
         deploy(service, "--name shop --stage prod").ok();
         assertSays(
                 1,
-                "function shop-prod-f would be deleted",
+                "function shop-prod-f would be removed",
                 deploy(service, "--name shop --stage test"));
         cluster.shown("shop-prod-f").ok();
+    }
+
+    private MemoryCluster.Result deployVersion(final int number, final String more)
+            throws IOException {
+        return deploy(
+                        write(
+                                "shop",
+                                function("F", "AutoPublishAlias: live, Timeout: " + number + more)))
+                .ok();
+    }
+
+    private String versions() {
+        return cluster.api("GET", "backend-F/versions", "")
+                .json()
+                .findValuesAsText("Version")
+                .toString();
+    }
+
+    @Test
+    void shouldDeleteOnlyTheVersionsThatThePlanListsAndNoRouteCalls() throws IOException {
+        for (int i = 1; i <= 3; i++) {
+            assertLacks(deployVersion(i, "").out(), "delete");
+        }
+        assertHasRow(deployVersion(4, "").out(), "delete version backend-F:1");
+        cluster.berth("routes add manual GET /old backend-F:2").ok();
+        assertLacks(deployVersion(5, "").out(), "delete");
+        assertEquals("[$LATEST, 2, 3, 4, 5]", versions());
+
+        cluster.berth("apps rollback backend").ok();
+        assertEquals("[$LATEST, 2, 3, 4, 5, 6]", versions());
+        assertHasRow(
+                cluster.berth("apps delete backend").ok().out(),
+                "delete function backend-F: with its versions and aliases 2, 3, 4, 5, 6, live");
+    }
+
+    @Test
+    void shouldKeepRetainedVersionsEvenAfterThePolicyIsRemoved() throws IOException {
+        for (int i = 1; i <= 8; i++) {
+            deployVersion(i, i >= 2 && i <= 4 ? ", VersionDeletionPolicy: Retain" : "");
+        }
+        assertEquals("[$LATEST, 2, 3, 4, 6, 7, 8]", versions());
+    }
+
+    @Test
+    void shouldKeepARetainedFunctionAndLayerButCloseTheUrl() throws IOException {
+        final String old =
+                function("Old", "FunctionUrlConfig: {AuthType: NONE}")
+                        + "    DeletionPolicy: Retain\n";
+        final String layer =
+                "  Lib: {Type: 'AWS::Serverless::LayerVersion', Properties: {ContentUri: code, RetentionPolicy: Retain}}\n";
+        deploy(write("shop", function("F", ""), old, layer)).ok();
+
+        assertHasRow(
+                deploy(write("shop", function("F", ""))).ok().out(),
+                "keep function backend-Old: it is retained until you run 'berth functions delete backend-Old'",
+                "delete URL backend-Old",
+                "keep layer backend-Lib:1");
+        cluster.shown("backend-Old").ok();
+        assertEquals(404, cluster.api("GET", "/2021-10-31/functions/backend-Old/url", "").status());
+
+        cluster.berth("apps rollback backend").ok();
+        cluster.berth("apps delete backend").ok();
+        cluster.shown("backend-Old").ok();
+        assertSays(0, "backend-Lib", cluster.berth("layers list"));
+        assertEquals(404, cluster.shown("backend-F").status());
     }
 
     private void attach(final String pool) {

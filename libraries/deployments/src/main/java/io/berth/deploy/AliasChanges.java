@@ -9,6 +9,7 @@ import io.berth.templates.FunctionSpec;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -20,19 +21,30 @@ final class AliasChanges {
     private final Plan plan;
     private final AppCluster cluster;
     private final FunctionSpec spec;
+    private final StoredFunction live;
+    private final Manifest manifest;
 
-    AliasChanges(final Plan plan, final FunctionSpec spec) {
+    /** {@code live} is null for a new function, and {@code manifest} is the wanted one. */
+    AliasChanges(
+            final Plan plan,
+            final FunctionSpec spec,
+            final StoredFunction live,
+            final Manifest manifest) {
         this.plan = plan;
         this.spec = spec;
+        this.live = live;
+        this.manifest = manifest;
         cluster = plan.cluster;
     }
 
-    /** Returns whether an alias gets other code. {@code live} is null for a new function. */
-    boolean plan(final StoredFunction live, final Manifest manifest) {
+    /** Returns whether an alias gets other code. */
+    boolean plan() {
         boolean movesAny = false;
+        boolean publishes = false;
         for (final FunctionSpec.Alias alias : spec.aliases()) {
             final Qualifier now = live == null ? null : live.versions().find(alias.name());
             if (now == null) {
+                publishes |= alias.publishes();
                 plan.create(
                         Plan.Phase.ALIASES,
                         resourceOf(alias.name()),
@@ -40,7 +52,7 @@ final class AliasChanges {
                         () -> point(alias, alias.provisionedConcurrency()));
                 continue;
             }
-            final boolean moves = !runs(live, now.route(), alias, manifest);
+            final boolean moves = !runs(now.route(), alias);
             final boolean isGradual =
                     moves
                             && alias.shift() != null
@@ -67,6 +79,15 @@ final class AliasChanges {
                                             : alias.provisionedConcurrency()),
                     () -> point(alias, keepsProvisioned ? null : alias.provisionedConcurrency()));
             movesAny |= moves;
+            publishes |= moves && alias.publishes();
+        }
+        if (publishes && live != null) {
+            plan.aliases.add(this);
+            if (live.versions().versions().size() > Qualifier.MAX_VERSIONS && addsVersion()) {
+                throw new IllegalArgumentException(
+                        "it has %s versions, which is the limit: remove some with 'berth functions delete %s:VERSION'"
+                                .formatted(Qualifier.MAX_VERSIONS, cluster.titleOf(spec.name())));
+            }
         }
         for (final String name : plan.dropped(this::aliasesIn)) {
             if (live != null && live.versions().find(name) != null) {
@@ -91,16 +112,22 @@ final class AliasChanges {
     }
 
     /** Returns whether all calls on this route run what the release asks for. */
-    private boolean runs(
-            final StoredFunction live,
-            final Route route,
-            final FunctionSpec.Alias alias,
-            final Manifest manifest) {
+    private boolean runs(final Route route, final FunctionSpec.Alias alias) {
         if (!alias.publishes() || route.version() == 0 || route.secondVersion() != 0) {
             return !alias.publishes() && route.version() == 0;
         }
+        return isWanted(route.version());
+    }
+
+    private boolean addsVersion() {
+        final List<Qualifier> versions = live.versions().versions();
+        return versions.size() == 1
+                || !isWanted(versions.get(versions.size() - 1).route().version());
+    }
+
+    private boolean isWanted(final int number) {
         final FunctionSettings version =
-                cluster.catalog.describe(live.asVersion(route.version())).settings();
+                cluster.catalog.describe(live.asVersion(number)).settings();
         return version.code().equals(manifest.digest())
                 && version.memoryMb() == spec.memoryMb()
                 && version.timeoutNs() == TimeUnit.SECONDS.toNanos(spec.timeoutS());
@@ -111,7 +138,6 @@ final class AliasChanges {
         final int version = alias.publishes() ? publish() : 0;
         new AliasEditor(cluster.catalog, cluster.nameOf(spec.name()))
                 .set(alias.name(), Route.to(version), sandboxes);
-        prune();
     }
 
     /** Returns the newest version, which is new only if the function differs from the last. */
@@ -119,26 +145,52 @@ final class AliasChanges {
         return cluster.catalog.change(cluster.nameOf(spec.name()), this::publication);
     }
 
-    private Change publication(final StoredFunction live) {
-        cluster.catalog.nextVersion(live).ifPresent(next -> next.setApplication(plan.application));
+    /** A retained version is not marked as the application's, so no later release deletes it. */
+    private Change publication(final StoredFunction now) {
+        if (!spec.retainsVersions()) {
+            cluster.catalog
+                    .nextVersion(now)
+                    .ifPresent(next -> next.setApplication(plan.application));
+        }
         return Change.PUBLISH;
     }
 
-    /** Deletes the application's old versions, apart from those that are still in use. */
-    private void prune() {
-        final StoredFunction live = cluster.function(spec.name());
+    /** {@code routed} are the functions and versions that the tenant's routes call. */
+    void planOldVersions(final Set<String> routed) {
+        if (spec.retainsVersions()) {
+            return;
+        }
         final List<StoredFunction> own =
                 live.versions().versions().stream()
                         .skip(1)
                         .map(one -> live.as(one.name()))
                         .filter(one -> one.application().equals(plan.application))
                         .toList();
-        for (final StoredFunction old : own.subList(0, Math.max(0, own.size() - KEPT_VERSIONS))) {
-            if (live.versions().aliasesOf(old.qualifier().route().version()).isEmpty()
-                    && old.qualifier().provisioned() == 0
-                    && cluster.isIdle(old)) {
-                cluster.catalog.delete(old.name());
+        final int kept = addsVersion() ? KEPT_VERSIONS - 1 : KEPT_VERSIONS;
+        for (final StoredFunction old : own.subList(0, Math.max(0, own.size() - kept))) {
+            final String version = old.qualifier().name();
+            final String name = Release.qualified(spec.name(), version);
+            if (!isInUse(old) && !routed.contains(name)) {
+                plan.delete(
+                        Plan.Phase.OLD_VERSIONS,
+                        new Plan.Resource("version", name),
+                        () -> deleteVersion(version));
             }
+        }
+    }
+
+    private static boolean isInUse(final StoredFunction version) {
+        return !version.versions().aliasesOf(version.qualifier().route().version()).isEmpty()
+                || version.qualifier().provisioned() > 0;
+    }
+
+    private void deleteVersion(final String number) {
+        final StoredFunction old = cluster.function(spec.name()).as(number);
+        if (old.exists() && !isInUse(old) && cluster.isIdle(old)) {
+            cluster.catalog.delete(old.name());
+        } else if (old.exists()) {
+            cluster.notices.accept(
+                    "version %s of %s is in use, so it is kept".formatted(number, spec.name()));
         }
     }
 }

@@ -47,6 +47,11 @@ public final class AppCluster {
         return new FunctionName(tenant, function);
     }
 
+    /** Returns the name by which commands find a function or a layer. */
+    String titleOf(final String name) {
+        return tenant.equals("default") ? name : tenant + '/' + name;
+    }
+
     /** Reads a function, which need not exist. */
     StoredFunction function(final String name) {
         return catalog.read(nameOf(name));

@@ -32,7 +32,12 @@ public final class Doubts {
             final boolean isIdentified) {
         final List<String> doubts = new ArrayList<>();
         final boolean deletes =
-                plan.due().stream().anyMatch(change -> change.action() == Plan.Action.DELETE)
+                plan.due().stream()
+                                .anyMatch(
+                                        change ->
+                                                change.action() == Plan.Action.DELETE
+                                                        && change.phase()
+                                                                != Plan.Phase.OLD_VERSIONS)
                         || losesRoutes(current, plan.wanted);
         for (final Omission omission : application.omissions()) {
             // A misspelt key or type is left out, and what it stood for then counts as removed.
@@ -64,7 +69,7 @@ public final class Doubts {
                 plan.dropped(release -> release.functions().stream().map(FunctionSpec::name));
         if (!isIdentified && !lost.isEmpty()) {
             doubts.add(
-                    "function %s would be deleted, and application %s may come from another template or stage: if so, give this one another --name"
+                    "function %s would be removed, and application %s may come from another template or stage: if so, give this one another --name"
                                     .formatted(lost.get(0), application.name())
                             + REMEDY);
         }

@@ -21,6 +21,7 @@ import io.berth.events.Page;
 import io.berth.events.Target;
 import io.berth.templates.FunctionSpec;
 import io.berth.text.PlainText;
+import io.berth.wire.Qualifier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -28,8 +29,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -60,10 +63,37 @@ final class FunctionChanges {
         }
         for (final String name :
                 plan.dropped(release -> release.functions().stream().map(FunctionSpec::name))) {
-            if (isOwn(cluster.function(name))) {
-                plan.delete(Plan.Phase.OLD_FUNCTIONS, resourceOf(name), () -> delete(name));
+            final StoredFunction live = cluster.function(name);
+            if (isOwn(live)) {
+                planRemoval(name, live);
             }
         }
+    }
+
+    private void planRemoval(final String name, final StoredFunction live) {
+        final Optional<FunctionSpec> retained =
+                plan.current.functions().stream()
+                        .filter(spec -> spec.name().equals(name) && spec.isRetained())
+                        .findFirst();
+        if (retained.isPresent()) {
+            plan.keep(
+                    Plan.Phase.OLD_FUNCTIONS,
+                    resourceOf(name),
+                    "berth functions delete " + cluster.titleOf(name));
+            // Nothing stays public that no template opens.
+            new UrlChanges(plan, retained.get()).planDeletions(live);
+            return;
+        }
+        final String parts =
+                live.versions().qualifiers().stream()
+                        .map(Qualifier::name)
+                        .filter(one -> !one.equals(Qualifier.LATEST))
+                        .collect(Collectors.joining(", "));
+        plan.delete(
+                Plan.Phase.OLD_FUNCTIONS,
+                resourceOf(name),
+                parts.isEmpty() ? List.of() : List.of("with its versions and aliases " + parts),
+                () -> delete(name));
     }
 
     private static Plan.Resource resourceOf(final String name) {
@@ -109,7 +139,7 @@ final class FunctionChanges {
             plan.images.add(new NewImage(imageOf(code), () -> stored(spec, settings, now)));
         }
         final boolean movesAlias =
-                new AliasChanges(plan, spec).plan(exists ? live : null, manifest);
+                new AliasChanges(plan, spec, exists ? live : null, manifest).plan();
         final boolean isDisabled = Objects.equals(spec.reservedConcurrency(), 0);
         if (movesAlias
                 || !plan.wanted.functionCode().containsKey(spec.name())

@@ -13,8 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Plans an application's layers. It keeps one version of each, since functions keep their zips. */
+/** Plans an application's layers. Functions keep their zips, so only retained old versions stay. */
 final class LayerChanges {
     private final Plan plan;
     private List<LayerVersion> live = List.of();
@@ -46,13 +47,27 @@ final class LayerChanges {
             final Layer layer = version.layer();
             if (own.contains(new Content(layer.name(), layer.archive()))
                     && plan.wanted.layers().stream().noneMatch(spec -> matches(spec, version))) {
-                plan.delete(
-                        Plan.Phase.OLD_LAYERS,
-                        resourceOf(layer.title()),
-                        () ->
-                                plan.cluster.layers.delete(
-                                        plan.cluster.tenant, layer.name(), layer.version()));
+                planRemoval(layer);
             }
+        }
+    }
+
+    private void planRemoval(final Layer layer) {
+        final Plan.Resource resource = resourceOf(layer.title());
+        if (Stream.of(plan.current, plan.wanted)
+                .flatMap(release -> release.layers().stream())
+                .anyMatch(spec -> spec.name().equals(layer.name()) && spec.isRetained())) {
+            plan.keep(
+                    Plan.Phase.OLD_LAYERS,
+                    resource,
+                    "berth layers delete " + plan.cluster.titleOf(layer.title()));
+        } else {
+            plan.delete(
+                    Plan.Phase.OLD_LAYERS,
+                    resource,
+                    () ->
+                            plan.cluster.layers.delete(
+                                    plan.cluster.tenant, layer.name(), layer.version()));
         }
     }
 
@@ -75,8 +90,11 @@ final class LayerChanges {
             plan.create(Plan.Phase.LAYERS, resourceOf(spec.name()), "", () -> publish(spec));
             return;
         }
-        if (!plan.known(release -> release.layers().stream().map(LayerSpec::name))
-                .contains(spec.name())) {
+        // A retained layer outlives the releases that have it, and a rollback may need it again.
+        final boolean isLeftOver = spec.isRetained() && matches(spec, now);
+        if (!isLeftOver
+                && !plan.known(release -> release.layers().stream().map(LayerSpec::name))
+                        .contains(spec.name())) {
             throw plan.notOwn("", "berth layers delete " + now.layer().title());
         }
         plan.update(

@@ -33,6 +33,12 @@ public final class Plan {
     final List<NewImage> images = new ArrayList<>();
     final List<AliasRollouts.Move> moves = new ArrayList<>();
 
+    /** Those of each existing function of which an alias gets a published version. */
+    final List<AliasChanges> aliases = new ArrayList<>();
+
+    /** The release that was last deployed completely, whose policies decide what is retained. */
+    final Release current;
+
     private final List<Release> known;
     private final List<Change> changes = new ArrayList<>();
     private final Set<String> obstacles = new LinkedHashSet<>();
@@ -59,6 +65,7 @@ public final class Plan {
         OLD_SETTINGS,
         OLD_QUEUES,
         OLD_ALIASES,
+        OLD_VERSIONS,
         OLD_FUNCTIONS,
         OLD_LAYERS,
         OLD_BROKER_QUEUES;
@@ -73,6 +80,7 @@ public final class Plan {
         CREATE,
         CHANGE,
         DELETE,
+        KEEP,
         UNCHANGED
     }
 
@@ -92,18 +100,22 @@ public final class Plan {
             Phase phase, Action action, Resource resource, List<String> details, Step step) {}
 
     /**
-     * @param known the releases whose resources the application may have.
+     * @param record the application's state in the cluster.
      */
     public Plan(
             final String application,
             final Release wanted,
-            final List<Release> known,
+            final AppRecord record,
             final AppCluster cluster)
             throws IOException {
         this.application = application;
         this.wanted = wanted;
-        this.known = known;
         this.cluster = cluster;
+        known = cluster == null ? List.of() : cluster.apps.known(record);
+        current =
+                cluster == null
+                        ? Release.EMPTY
+                        : cluster.apps.load(record.current()).orElse(Release.EMPTY);
         queues = new QueueChanges(this);
         queues.plan();
         final LayerChanges layers = new LayerChanges(this);
@@ -118,6 +130,21 @@ public final class Plan {
         Step.failureOf(new EventChanges(this)::plan).ifPresent(obstacles::add);
         new SiteChanges(this).plan();
         changes.sort(Comparator.comparing(Change::phase));
+    }
+
+    /** Adds the deletion of old versions, which neither a rollback nor an undoing is to make. */
+    public void deleteOldVersions() throws IOException {
+        if (!aliases.isEmpty()) {
+            final Set<String> routed =
+                    Stream.concat(
+                                    cluster.sites.list(cluster.tenant).values().stream(),
+                                    wanted.sites().stream())
+                            .flatMap(site -> site.routes().stream())
+                            .flatMap(route -> route.functions().stream())
+                            .collect(Collectors.toSet());
+            aliases.forEach(function -> function.planOldVersions(routed));
+            changes.sort(Comparator.comparing(Change::phase));
+        }
     }
 
     /** Returns all resources, in the order of their steps. */
@@ -203,7 +230,26 @@ public final class Plan {
     }
 
     void delete(final Phase phase, final Resource resource, final Step step) {
-        changes.add(new Change(phase, Action.DELETE, resource, List.of(), step));
+        delete(phase, resource, List.of(), step);
+    }
+
+    void delete(
+            final Phase phase,
+            final Resource resource,
+            final List<String> details,
+            final Step step) {
+        changes.add(new Change(phase, Action.DELETE, resource, details, step));
+    }
+
+    /** Lists a resource that the application gives up, but that its template has retained. */
+    void keep(final Phase phase, final Resource resource, final String command) {
+        changes.add(
+                new Change(
+                        phase,
+                        Action.KEEP,
+                        resource,
+                        List.of("it is retained until you run '" + command + "'"),
+                        null));
     }
 
     /** Plans one resource. If that is refused, the reason becomes an obstacle. */

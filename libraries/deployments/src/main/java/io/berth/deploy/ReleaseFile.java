@@ -44,7 +44,7 @@ public final class ReleaseFile {
                     .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
                     .addMixIn(FunctionSpec.class, StoredFunctionSpec.class)
                     .addMixIn(FunctionSpec.Alias.class, StoredAlias.class)
-                    .addMixIn(LayerSpec.class, WithoutFiles.class)
+                    .addMixIn(LayerSpec.class, StoredLayerSpec.class)
                     .addMixIn(MappingSpec.class, WithoutFiles.class)
                     .addMixIn(QueueSpec.class, WithoutFiles.class)
                     .registerModule(
@@ -70,6 +70,18 @@ public final class ReleaseFile {
 
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         boolean isolatesTenantIds();
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean isRetained();
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean retainsVersions();
+    }
+
+    @JsonIgnoreProperties({"position", "code"})
+    private interface StoredLayerSpec {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean isRetained();
     }
 
     /** A shift says how to get to a release, and a rollback goes there at once. */

@@ -160,7 +160,8 @@ public final class Transition {
                         change ->
                                 change.phase() == Plan.Phase.URLS
                                         || change.phase().compareTo(Plan.Phase.SITES) >= 0
-                                                && change.phase() != Plan.Phase.OLD_QUEUES)) {
+                                                && change.phase() != Plan.Phase.OLD_QUEUES
+                                                && change.phase() != Plan.Phase.OLD_VERSIONS)) {
             // Front ends use the former routes and URLs until then.
             Await.until(SiteCatalog.PROPAGATION, () -> false);
         }
@@ -246,8 +247,7 @@ public final class Transition {
                                                             () ->
                                                                     new Failure(
                                                                             "its file is damaged"));
-                            final Plan plan =
-                                    new Plan(name, release, cluster.apps.known(record), cluster);
+                            final Plan plan = new Plan(name, release, record, cluster);
                             problems.addAll(plan.obstacles());
                             keptQueues.addAll(plan.queues.kept());
                             carryOut(plan, true);

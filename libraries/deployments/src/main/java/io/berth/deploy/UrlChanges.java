@@ -41,6 +41,10 @@ final class UrlChanges {
                         step);
             }
         }
+        planDeletions(live);
+    }
+
+    void planDeletions(final StoredFunction live) {
         for (final Optional<String> dropped : plan.dropped(this::aliasesIn)) {
             final String alias = dropped.orElse(null);
             if (live != null && live.as(alias).url().exists()) {

@@ -22,6 +22,8 @@ import java.util.Map;
  * @param region the application's region. Null, as in what release 0.3 stored, means the default.
  * @param imageConfig null unless the function has an image. Its runtime is then {@code image}.
  * @param isolatesTenantIds whether it is in Lambda's tenant isolation mode.
+ * @param isRetained whether it stays in the cluster when its application no longer has it.
+ * @param retainsVersions whether deployments keep all its published versions.
  */
 public record FunctionSpec(
         Position position,
@@ -46,7 +48,9 @@ public record FunctionSpec(
         String deadLetterTarget,
         String region,
         ImageConfig imageConfig,
-        boolean isolatesTenantIds) {
+        boolean isolatesTenantIds,
+        boolean isRetained,
+        boolean retainsVersions) {
     public FunctionSpec {
         region = region == null ? Arn.DEFAULT_REGION : region;
     }
@@ -112,6 +116,8 @@ public record FunctionSpec(
                 deadLetterTarget,
                 region,
                 imageConfig,
-                isolatesTenantIds);
+                isolatesTenantIds,
+                isRetained,
+                retainsVersions);
     }
 }

@@ -85,6 +85,8 @@ class ResourcesTest {
                         QUEUE,
                         "us-east-1",
                         null,
+                        false,
+                        false,
                         false),
                 web);
         assertEquals(Path.of("web"), pathOf(web.code()));

@@ -141,7 +141,7 @@ public final class AppsCommand {
                                                             "the file of release "
                                                                     + next.number()
                                                                     + " is damaged: deploy its template again"));
-            final Plan plan = new Plan(name, release, cluster.apps.known(record), cluster);
+            final Plan plan = new Plan(name, release, record, cluster);
             if (deletesQueues()) {
                 plan.queues.deleteKept();
             }
@@ -215,7 +215,7 @@ public final class AppsCommand {
                                                                                     ", "))
                                                             : cell(value))
                                             .strip()));
-            final Plan plan = new Plan(name, release, cluster.apps.known(record), cluster);
+            final Plan plan = new Plan(name, release, record, cluster);
             report.changes(plan);
             if (!plan.due().isEmpty()) {
                 report.line(

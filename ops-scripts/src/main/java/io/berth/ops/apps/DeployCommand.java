@@ -343,11 +343,12 @@ public final class DeployCommand extends AppCommand {
                         application.name(),
                         Release.of(
                                 application, packs.functionCode(), packs.layerCode(), parameters),
-                        cluster == null ? List.of() : cluster.apps.known(record),
+                        record,
                         cluster);
         if (cluster == null) {
             return plan;
         }
+        plan.deleteOldVersions();
         if (!takesOver) {
             plan.addObstacles(
                     Doubts.aboutOrigin(

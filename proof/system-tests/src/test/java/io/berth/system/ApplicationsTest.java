@@ -266,7 +266,7 @@ class ApplicationsTest extends Applications {
         write("'renamed'", routed("renamed", ""));
         assertRefused(
                 berth.run("deploy", dir),
-                "would be deleted, and application typo may come from another template");
+                "would be removed, and application typo may come from another template");
         assertEquals("200 fine", get("typo"));
 
         berth.ok("deploy --force", dir);

@@ -5,10 +5,12 @@ import io.berth.events.RetryPolicy;
 import io.berth.templates.FunctionSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -17,6 +19,7 @@ final class Attachments {
     private static final String FUNCTION = "FunctionName";
     private static final String QUALIFIER = "Qualifier";
     private static final String ALIAS_TYPE = "AWS::Lambda::Alias";
+    private static final String VERSION_TYPE = "AWS::Lambda::Version";
     private static final String URL_TYPE = "AWS::Lambda::Url";
     private static final int MAX_PROVISIONED = 1_000_000;
 
@@ -26,10 +29,12 @@ final class Attachments {
     private final Map<String, List<FunctionSpec.Url>> urls = new HashMap<>();
     private final Map<String, List<InvokeConfig>> invokeConfigs = new HashMap<>();
 
+    private final Set<String> withRetainedVersions = new HashSet<>();
+
     Attachments(final Stack stack, final Functions functions) {
         this.stack = stack;
         this.functions = functions;
-        for (final Resource version : stack.all("AWS::Lambda::Version")) {
+        for (final Resource version : stack.all(VERSION_TYPE)) {
             define(
                     version,
                     ".FunctionArn",
@@ -93,6 +98,13 @@ final class Attachments {
     /** Reads the attachments of the {@code deployed} functions, which are given by name. */
     void read(final Map<String, Resource> deployed) {
         deployed.values().stream().filter(Resource::isSam).forEach(this::readSam);
+        for (final Resource version : stack.all(VERSION_TYPE)) {
+            final Callee callee =
+                    Retention.of(version) ? Callee.of(stack, version.get(FUNCTION)) : null;
+            if (callee != null && callee.exists()) {
+                withRetainedVersions.add(callee.function());
+            }
+        }
         forEach(ALIAS_TYPE, FUNCTION, deployed, this::readAlias);
         forEach(
                 URL_TYPE,
@@ -129,6 +141,9 @@ final class Attachments {
 
     private void readSam(final Resource function) {
         final Callee callee = functions.calleeOf(function);
+        if (Retention.of(function.get("VersionDeletionPolicy"))) {
+            withRetainedVersions.add(callee.function());
+        }
         if (callee.qualifier() != null) {
             addAlias(callee, true, function.properties());
         } else if (function.get(DeploymentPreferences.KEY).isPresent()) {
@@ -255,6 +270,10 @@ final class Attachments {
 
     List<FunctionSpec.Alias> aliasesOf(final String function) {
         return List.copyOf(aliases.getOrDefault(function, List.of()));
+    }
+
+    boolean retainsVersionsOf(final String function) {
+        return withRetainedVersions.contains(function);
     }
 
     List<FunctionSpec.Url> urlsOf(final String function) {

@@ -164,6 +164,7 @@ final class Functions {
                 properties.get("ReservedConcurrentExecutions").integer(-1, 0, MAX_CONCURRENCY);
         final Property logging = properties.get("LoggingConfig");
         properties.get("PackageType").oneOf("Zip", "Image");
+        final boolean isRetained = Retention.of(function);
         return new FunctionSpec(
                 function.entry().position(),
                 function.id(),
@@ -192,7 +193,9 @@ final class Functions {
                         properties.get(function.isSam() ? "DeadLetterQueue" : "DeadLetterConfig")),
                 Arn.isRegion(stack.region()) ? stack.region() : null,
                 isImage ? ImageSources.configOf(function) : null,
-                isolatesTenantIds(properties.get("TenancyConfig"), name, attachments));
+                isolatesTenantIds(properties.get("TenancyConfig"), name, attachments),
+                isRetained,
+                attachments.retainsVersionsOf(name) || function.isSam() && isRetained);
     }
 
     private static boolean isolatesTenantIds(

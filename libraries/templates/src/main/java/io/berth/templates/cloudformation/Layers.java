@@ -52,13 +52,15 @@ final class Layers {
             if (namesByArn.put(arnOf(name), name) != null) {
                 throw layer.entry().error("another layer is also named " + name + ": rename one");
             }
+            final boolean isRetained = Retention.of(layer.get("RetentionPolicy"));
             layers.add(
                     new LayerSpec(
                             layer.entry().position(),
                             name,
                             code.of(layer, layer.get(layer.isSam() ? "ContentUri" : "Content")),
                             layer.get("Description").text(""),
-                            layer.get("CompatibleRuntimes").texts()));
+                            layer.get("CompatibleRuntimes").texts(),
+                            Retention.of(layer) || isRetained));
         }
         return layers;
     }

@@ -157,7 +157,7 @@ final class Reasons {
                 PROPERTIES,
                 "Berth removes what the template no longer has",
                 false,
-                "DeletionPolicy UpdateReplacePolicy RetentionPolicy VersionDeletionPolicy");
+                "DeletionPolicy UpdateReplacePolicy");
         put(PROPERTIES, NETWORK, false, "VpcConfig IpAddressType");
         put(
                 PROPERTIES,

@@ -78,6 +78,9 @@ final class Translation {
                         layer.get("description"),
                         "CompatibleRuntimes",
                         layer.get("compatibleRuntimes"));
+        if (layer.needed("retain").bool(false)) {
+            service.stack().merge(id, Nodes.map(layer.position(), "DeletionPolicy", "Retain"));
+        }
         code.put(id, files.get());
     }
 

@@ -22,7 +22,7 @@ final class UnusedKeys {
         add(
                 HARMLESS,
                 "this only affects how the framework deploys to AWS",
-                "profile accountId stackName stackTags stackPolicy notificationArns deploymentBucket deploymentPrefix deploymentMethod disableRollback rollbackConfiguration lambdaHashingVersion retain");
+                "profile accountId stackName stackTags stackPolicy notificationArns deploymentBucket deploymentPrefix deploymentMethod disableRollback rollbackConfiguration lambdaHashingVersion");
         add(
                 HARMLESS,
                 "this only affects the framework's command line or dashboard",

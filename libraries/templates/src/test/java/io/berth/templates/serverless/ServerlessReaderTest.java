@@ -15,6 +15,7 @@ import io.berth.events.Target;
 import io.berth.templates.Application;
 import io.berth.templates.CodeSpec;
 import io.berth.templates.FunctionSpec;
+import io.berth.templates.LayerSpec;
 import io.berth.templates.TemplateException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,6 +104,18 @@ class ServerlessReaderTest {
         assertTrue(
                 project.refusal("", "functions: {a: {handler: a.h, tenancy: {mode: shared}}}")
                         .contains("PER_TENANT"));
+    }
+
+    @Test
+    void shouldRetainALayerThatAsksForIt() {
+        assertEquals(
+                List.of(true, false),
+                project
+                        .read("", "layers: {a: {path: a, retain: true}, b: {path: b}}")
+                        .layers()
+                        .stream()
+                        .map(LayerSpec::isRetained)
+                        .toList());
     }
 
     private Application whole() {
