@@ -157,6 +157,13 @@ def url_event(url: str) -> None:
 
 def urls() -> None:
     url = client.create_function_url_config(FunctionName="f", AuthType="NONE")["FunctionUrl"]
+    client.add_permission(
+        FunctionName="f",
+        StatementId="url",
+        Action="lambda:InvokeFunctionUrl",
+        Principal="*",
+        FunctionUrlAuthType="NONE",
+    )
     url_answers(url)
     url_event(url)
 

@@ -27,6 +27,9 @@ import java.util.stream.Stream;
  * use, so a change that needs none also works without the code store.
  */
 public final class StoredFunction {
+    /** The field of the notes that has the policy's statements by their IDs. */
+    public static final String POLICY = "Policy";
+
     private static final String TAGS = "Tags";
     private static final String RECURSION = "RecursiveLoop";
     private static final String APPLICATION = "Application";

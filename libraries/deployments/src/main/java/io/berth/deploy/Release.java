@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.berth.code.Archive;
 import io.berth.code.StoredImage;
 import io.berth.events.Schedule;
-import io.berth.routes.HostNames;
 import io.berth.routes.Site;
 import io.berth.templates.Application;
 import io.berth.templates.FunctionSpec;
@@ -134,7 +133,8 @@ public record Release(
             for (final FunctionSpec.Url url : function.urls()) {
                 urls.put(
                         "function " + qualified(function.name(), url.alias()),
-                        urlOfHost.apply(HostNames.labelOfFunction(function.name(), url.alias())));
+                        urlOfHost.apply(
+                                FunctionSpec.Url.labelOf(function.name(), url.alias(), url.id())));
             }
         }
         return urls;

@@ -4,7 +4,6 @@ import io.berth.catalog.ServerFunctions;
 import io.berth.catalog.SiteCatalog;
 import io.berth.routes.ApiKind;
 import io.berth.routes.Authorizer;
-import io.berth.routes.HostNames;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.Overlaps;
 import io.berth.routes.PayloadFormat;
@@ -83,7 +82,7 @@ final class SiteChanges {
     /** A site would be served instead of a function URL with the same host. */
     private static void requireFreeHosts(final FunctionSpec function, final Set<String> sites) {
         for (final FunctionSpec.Url url : function.urls()) {
-            final String label = HostNames.labelOfFunction(function.name(), url.alias());
+            final String label = FunctionSpec.Url.labelOf(function.name(), url.alias(), url.id());
             if (sites.contains(label)) {
                 throw new IllegalArgumentException(
                         "its host is that of the site "

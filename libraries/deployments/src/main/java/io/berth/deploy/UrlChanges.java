@@ -28,13 +28,21 @@ final class UrlChanges {
                 plan.create(
                         Plan.Phase.URLS, resourceOf(url.alias()), protection(url.isPublic()), step);
             } else {
+                // A rollback must not bring back an address that its owner has replaced.
+                if (url.id() != null && !url.id().equals(now.id())) {
+                    plan.cluster.notices.accept(
+                            "the URL of %s keeps its present address, which this release's variables and outputs lack: deploy the template again to update them"
+                                    .formatted(Release.qualified(spec.name(), url.alias())));
+                }
                 plan.update(
                         Plan.Phase.URLS,
                         resourceOf(url.alias()),
                         new Differences()
                                 .value(
                                         "protection",
-                                        protection(now.isPublic()),
+                                        now.lacksPermission()
+                                                ? "closed"
+                                                : protection(now.isPublic()),
                                         protection(url.isPublic()))
                                 .value("streaming", now.isStreamed(), url.isStreamed())
                                 .name("CORS", now.cors(), url.cors()),
@@ -78,6 +86,12 @@ final class UrlChanges {
     }
 
     private static void replace(final StoredUrl stored, final FunctionSpec.Url url) {
+        // The release's variables and outputs already have the URL's host.
+        if (!stored.exists() && url.id() == null) {
+            stored.setNamedHost(true);
+        } else if (!stored.exists()) {
+            stored.create(url.id());
+        }
         stored.setPublic(url.isPublic())
                 .put(StoredUrl.MODE, url.isStreamed() ? "RESPONSE_STREAM" : "BUFFERED")
                 .<ObjectNode>set(StoredUrl.CORS, url.cors() == null ? null : url.cors().toJson())

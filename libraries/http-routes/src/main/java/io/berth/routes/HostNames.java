@@ -20,6 +20,13 @@ public final class HostNames {
     private static final int MAX_LABEL = 63;
 
     private static final int HASH_DIGITS = 8;
+    private static final int SECRET_DIGITS = 24;
+
+    /** A label that is cut to fit keeps at least this much of its function's name. */
+    private static final int KEPT_OF_NAME = MAX_LABEL - SECRET_DIGITS - 1;
+
+    private static final Pattern SECRET =
+            Pattern.compile("^([^.]*)-\\p{XDigit}{" + SECRET_DIGITS + "}(?=\\.)");
     private static final Pattern LABEL = Pattern.compile("[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?");
 
     /** Begins the label of a tenant whose name is not a label. The name follows in hexadecimal. */
@@ -56,9 +63,34 @@ public final class HostNames {
         }
     }
 
-    /** Returns the label of a function's URL. {@code alias} is null for the function's own URL. */
+    /** Returns the label that is a function's name. {@code alias} is null for its own URL. */
     public static String labelOfFunction(final String function, final String alias) {
         return labelOf(alias == null ? function : function + "--" + alias);
+    }
+
+    /**
+     * Returns the label of a function's URL that nobody can guess. It ends in a digest of the URL's
+     * ID, because DNS queries and certificates show a host to others, who must not learn the path.
+     */
+    public static String labelOfUrl(final String function, final String alias, final String id) {
+        final String name = labelOfFunction(function, alias);
+        return name.substring(0, Math.min(name.length(), KEPT_OF_NAME))
+                + '-'
+                + Sha256.of(id.getBytes(UTF_8)).substring(0, SECRET_DIGITS);
+    }
+
+    /** Returns whether the label may be that of a URL of the function or of one of its aliases. */
+    public static boolean mayBeOfFunction(final String label, final String function) {
+        final String own = labelOf(function);
+        return label.startsWith(own.substring(0, Math.min(own.length(), KEPT_OF_NAME)))
+                && (own.length() >= KEPT_OF_NAME
+                        || label.equals(own)
+                        || label.charAt(own.length()) == '-');
+    }
+
+    /** Returns a host without the digits that keep a function URL secret. */
+    public static String withoutSecret(final String host) {
+        return SECRET.matcher(host).replaceFirst("$1-");
     }
 
     /** Returns the label that is most similar to a name. Different names may get the same. */

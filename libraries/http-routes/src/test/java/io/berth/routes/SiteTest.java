@@ -159,4 +159,22 @@ class SiteTest {
         assertTrue(HostNames.isLabel(cut));
         assertNotEquals(cut, HostNames.labelOfFunction("x".repeat(64), "test"));
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 37, 38, 39, 64})
+    void shouldFindTheFunctionOfASecretLabelAndHideItsDigits(final int length) {
+        final String function = "x".repeat(length);
+        for (final String alias : new String[] {null, "live"}) {
+            final String label = HostNames.labelOfUrl(function, alias, "1");
+            assertTrue(HostNames.isLabel(label), label);
+            assertNotEquals(label, HostNames.labelOfUrl(function, alias, "2"));
+            assertTrue(HostNames.mayBeOfFunction(label, function));
+            assertTrue(
+                    HostNames.mayBeOfFunction(
+                            HostNames.labelOfFunction(function, alias), function));
+            assertEquals(
+                    label.substring(0, label.length() - 24) + ".shop.test:80",
+                    HostNames.withoutSecret(label + ".shop.test:80"));
+        }
+    }
 }

@@ -1,10 +1,12 @@
 package io.berth.templates;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.berth.aws.Arn;
 import io.berth.code.FunctionSetting;
 import io.berth.code.ImageConfig;
 import io.berth.events.InvokeConfig;
 import io.berth.routes.Cors;
+import io.berth.routes.HostNames;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -74,8 +76,21 @@ public record FunctionSpec(
      *
      * @param alias null for the URL of the function itself.
      * @param cors null if the function handles CORS itself.
+     * @param id see {@link Addresses#idOfUrl}.
      */
-    public record Url(String alias, boolean isPublic, boolean isStreamed, Cors cors) {}
+    public record Url(
+            String alias,
+            boolean isPublic,
+            boolean isStreamed,
+            Cors cors,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String id) {
+        /** Returns the first label of a URL's host. */
+        public static String labelOf(final String function, final String alias, final String id) {
+            return id == null
+                    ? HostNames.labelOfFunction(function, alias)
+                    : HostNames.labelOfUrl(function, alias, id);
+        }
+    }
 
     /** Returns the value of each setting that templates can express. */
     public Map<FunctionSetting, String> settings() {

@@ -3,7 +3,6 @@ package io.berth.templates;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /**
  * What reading a template depends on, besides its files.
@@ -13,7 +12,6 @@ import java.util.function.UnaryOperator;
  * @param region the application's region, or null for the project's or else {@code us-east-1}.
  * @param parameters values by name, for the template's parameters and each {@link MissingValue}.
  * @param environment the variables that a Serverless file can refer to.
- * @param urlOfHost maps the label of a site or function URL to its URL, with a trailing slash.
  * @param secrets the names of the tenant's secrets, which take precedence over a Serverless file's
  *     fallbacks.
  * @param brokerOfRegion finds the tenant's SQS broker. It is asked only if a queue is to be
@@ -28,7 +26,7 @@ public record Inputs(
         String region,
         Map<String, String> parameters,
         Map<String, String> environment,
-        UnaryOperator<String> urlOfHost,
+        Addresses addresses,
         Set<String> secrets,
         Function<String, QueueBroker> brokerOfRegion,
         Map<String, String> leftOut,
@@ -41,7 +39,7 @@ public record Inputs(
             final String region,
             final Map<String, String> parameters,
             final Map<String, String> environment,
-            final UnaryOperator<String> urlOfHost) {
+            final Addresses addresses) {
         this(
                 tenant,
                 name,
@@ -49,7 +47,7 @@ public record Inputs(
                 region,
                 parameters,
                 environment,
-                urlOfHost,
+                addresses,
                 Set.of(),
                 any -> QueueBroker.ASSUMED,
                 Map.of(),

@@ -74,7 +74,7 @@ class ResourcesTest {
                         false,
                         Map.of("team", "a"),
                         List.of(new FunctionSpec.Alias("live", true, 2, null)),
-                        List.of(new FunctionSpec.Url("live", true, true, cors)),
+                        List.of(new FunctionSpec.Url("live", true, true, cors, null)),
                         List.of(
                                 new InvokeConfig(
                                         live,
@@ -209,7 +209,8 @@ class ResourcesTest {
         assertEquals(Path.of("asset.1a7e"), pathOf(CDK.layers().get(0).code()));
         assertEquals(List.of("Store-Utils"), function.layers());
         assertEquals(List.of(new FunctionSpec.Alias("live", true, 0, null)), function.aliases());
-        assertEquals(List.of(new FunctionSpec.Url("live", false, false, null)), function.urls());
+        assertEquals(
+                List.of(new FunctionSpec.Url("live", false, false, null, null)), function.urls());
         assertEquals(
                 List.of(
                         "ANY /{proxy+} Store-Fn1A2B:live public",

@@ -15,6 +15,7 @@ import io.berth.deploy.ReleaseFile;
 import io.berth.deploy.StartCheck;
 import io.berth.deploy.Step;
 import io.berth.deploy.Transition;
+import io.berth.deploy.UrlIds;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.ops.admin.AdminSession;
@@ -25,6 +26,7 @@ import io.berth.ops.code.BuildOptions;
 import io.berth.ops.code.ChangeWatch;
 import io.berth.ops.command.LocalStart;
 import io.berth.ops.output.ProgressLine;
+import io.berth.templates.Addresses;
 import io.berth.templates.Application;
 import io.berth.templates.FunctionSpec;
 import io.berth.templates.MissingValue;
@@ -98,6 +100,7 @@ public final class DeployCommand extends AppCommand {
     private Map<String, String> parameters;
     private Set<String> secrets = Set.of();
     private Function<String, QueueBroker> brokers = region -> QueueBroker.ASSUMED;
+    private Addresses addresses = new UrlIds(this::urlOfHost, null);
     private AppRecord record;
     private LocalStart local;
     private volatile boolean hasStarted;
@@ -143,6 +146,7 @@ public final class DeployCommand extends AppCommand {
                                     : CodePacks.scansOf(application, builds));
             Step.failureOf(this::runOnce).ifPresent(reason -> output.tell("berth: " + reason));
             leftOut = Map.of();
+            addresses = new UrlIds(this::urlOfHost, null);
             output.tell("watching " + template + " and its code; press Ctrl-C to stop");
         } while (changes.await());
     }
@@ -182,7 +186,7 @@ public final class DeployCommand extends AppCommand {
         final Map<String, String> values = new HashMap<>(remembered);
         values.putAll(answers);
         values.putAll(given);
-        application = source.read(tenant(), values, secrets, this::urlOfHost, brokers, leftOut);
+        application = source.read(tenant(), values, secrets, addresses, brokers, leftOut);
         // A name that the template does not know is reported when it is given, and not remembered.
         parameters = new HashMap<>(values);
         parameters.keySet().removeIf(this::isUnknown);
@@ -191,7 +195,7 @@ public final class DeployCommand extends AppCommand {
                         Stream.of(parameters, given)
                                 .flatMap(map -> map.keySet().stream())
                                 .toList())) {
-            application = source.read(tenant(), values, secrets, this::urlOfHost, brokers, leftOut);
+            application = source.read(tenant(), values, secrets, addresses, brokers, leftOut);
         }
     }
 
@@ -210,6 +214,7 @@ public final class DeployCommand extends AppCommand {
         record = cluster.apps.read(name);
         secrets = cluster.secrets.list().keySet();
         brokers = new QueueBrokers(cluster);
+        addresses = new UrlIds(this::urlOfHost, cluster);
         final Map<String, String> remembered =
                 source.remembers()
                         ? cluster.apps

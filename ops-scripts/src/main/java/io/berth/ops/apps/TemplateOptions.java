@@ -2,6 +2,7 @@ package io.berth.ops.apps;
 
 import io.berth.deploy.Origin;
 import io.berth.ops.cli.Checks;
+import io.berth.templates.Addresses;
 import io.berth.templates.Application;
 import io.berth.templates.Inputs;
 import io.berth.templates.QueueBroker;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -146,7 +146,7 @@ final class TemplateOptions {
             final String tenant,
             final Map<String, String> values,
             final Set<String> secrets,
-            final UnaryOperator<String> urlOfHost,
+            final Addresses addresses,
             final Function<String, QueueBroker> brokers,
             final Map<String, String> leftOut) {
         Checks.check(
@@ -163,7 +163,7 @@ final class TemplateOptions {
                         chosenRegion,
                         Map.copyOf(own),
                         System.getenv(),
-                        urlOfHost,
+                        addresses,
                         secrets,
                         brokers,
                         leftOut,

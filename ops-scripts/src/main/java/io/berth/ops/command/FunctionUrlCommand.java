@@ -40,9 +40,13 @@ final class FunctionUrlCommand extends AdminCommand implements ChangesCluster {
 
     @Option(
             names = "--add-host",
-            description =
-                    "Serve a public URL that release 0.2 created at its own host too, whose name is easy to guess.")
+            description = "Serve the URL at NAME.TENANT.DOMAIN too, which anyone can guess.")
     private boolean addsHost;
+
+    @Option(
+            names = "--remove-host",
+            description = "Serve a public URL only at the addresses that cannot be guessed.")
+    private boolean removesHost;
 
     @Option(
             names = "--endpoint-url",
@@ -57,6 +61,7 @@ final class FunctionUrlCommand extends AdminCommand implements ChangesCluster {
                 auth == null || auth.toLowerCase(Locale.ROOT).matches("none|(aws[_-])?iam"),
                 "--auth must be none or iam");
         Checks.check(auth == null || !delete, "give --auth or --delete, not both");
+        Checks.check(!addsHost || !removesHost, "give --add-host or --remove-host, not both");
         Checks.check(
                 endpoint == null || endpoint.strip().matches("https?://\\S+"),
                 "--endpoint-url must start with http:// or https://");
@@ -71,7 +76,10 @@ final class FunctionUrlCommand extends AdminCommand implements ChangesCluster {
         final FunctionUrls urls = new FunctionUrls(connection, catalog(cell), name, endpoint);
         if (!delete) {
             return urls.ensure(
-                    auth == null ? null : "none".equalsIgnoreCase(auth), addsHost, hosts, output);
+                    auth == null ? null : "none".equalsIgnoreCase(auth),
+                    addsHost || removesHost ? addsHost : null,
+                    hosts,
+                    output);
         }
         final boolean existed = urls.delete();
         out.println((existed ? "deleted the URL of " : "there is no URL for ") + function.title());

@@ -2,9 +2,11 @@ package io.berth.ops.command;
 
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
+import io.berth.catalog.SiteCatalog;
 import io.berth.catalog.StoredFunction;
 import io.berth.catalog.StoredUrl;
 import io.berth.catalog.TenantIsolationMode;
+import io.berth.concurrent.Await;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ConnectOptions;
 import io.berth.ops.cli.HostOptions;
@@ -49,11 +51,17 @@ final class FunctionUrls {
         final Map<String, String> texts = new LinkedHashMap<>();
         for (final StoredFunction one : catalog.read(name).withAliases()) {
             if (one.url().exists()) {
-                final String access = one.url().isPublic() ? " (public)" : " (needs an access key)";
-                texts.put(one.name().inCluster(), frontEnd + one.url().path() + access);
+                texts.put(one.name().inCluster(), frontEnd + one.url().path() + access(one.url()));
             }
         }
         return texts;
+    }
+
+    private static String access(final StoredUrl url) {
+        if (url.lacksPermission()) {
+            return " (closed: it lacks a permission)";
+        }
+        return url.isPublic() ? " (public)" : " (needs an access key)";
     }
 
     /**
@@ -61,10 +69,11 @@ final class FunctionUrls {
      *
      * @param isPublic null keeps the auth type of an existing URL, and makes a new one public only
      *     on a local cluster, which listens on loopback.
+     * @param hasNamedHost whether the function's name is a host of the URL; null keeps that.
      */
     Map<String, Object> ensure(
             final Boolean isPublic,
-            final boolean addsHost,
+            final Boolean hasNamedHost,
             final HostOptions hosts,
             final Output output) {
         Checks.check(
@@ -73,42 +82,56 @@ final class FunctionUrls {
         catalog.tenantIsolation.requireOff(name, TenantIsolationMode.URL);
         hosts.check(connection, output);
         StoredUrl url = catalog.read(name).url();
-        if (!url.exists() || isPublic != null && isPublic != url.isPublic() || addsHost) {
-            catalog.edit(name, function -> set(function.url(), isPublic, addsHost));
+        if (!url.exists()
+                || isPublic != null && (isPublic != url.isPublic() || url.lacksPermission())
+                || hasNamedHost != null && hasNamedHost != url.hasNamedHost()) {
+            catalog.edit(name, function -> set(function.url(), isPublic, hasNamedHost));
+            if (url.exists()) {
+                awaitFrontEnds();
+            }
             url = catalog.read(name).url();
         }
         output.out().println(frontEnd + url.path());
-        output.tell(
-                url.isPublic()
-                        ? "This URL is public: anyone who has it and can reach a front end can invoke the function. 'berth functions url --auth iam' restricts it."
-                        : "Requests to this URL must be signed with an access key of tenant "
-                                + name.tenant()
-                                + ".");
+        output.tell(whoMayCall(url));
         if (frontEnd.isEmpty()) {
             output.tell(
                     "This is only the URL's path: put the address of a front end before it, or give 'berth functions url' --endpoint-url.");
         }
         final String hostUrl = hosts.urlOf(connection, name.tenant(), url.label());
-        output.tell(
-                url.isSecret()
-                        ? "To serve it at "
-                                + hostUrl
-                                + " too, where anyone can guess its address, run 'berth functions url' with --add-host."
-                        : "Redirects, cookies and web pages work at its own host: " + hostUrl);
+        output.tell("Redirects, cookies and web pages work at its own host: " + hostUrl);
+        if (url.isPublic() && url.hasNamedHost()) {
+            output.tell("Anyone can guess that host. --remove-host replaces it with a secret one.");
+        }
         final Map<String, Object> report = new LinkedHashMap<>();
         report.put("url", frontEnd.isEmpty() ? null : frontEnd + url.path());
         report.put("path", url.path());
-        report.put("hostUrl", url.isSecret() ? null : hostUrl);
-        report.put("authType", url.isPublic() ? "NONE" : "AWS_IAM");
+        report.put("hostUrl", hostUrl);
+        report.put("authType", url.asksForNoKey() ? "NONE" : "AWS_IAM");
         return report;
     }
 
-    private void set(final StoredUrl url, final Boolean isPublic, final boolean addsHost) {
+    private String whoMayCall(final StoredUrl url) {
+        if (url.lacksPermission()) {
+            return "This URL is closed, because the function's policy does not make it public. 'berth functions url --auth none' opens it.";
+        }
+        return url.isPublic()
+                ? "This URL is public: anyone who has it and can reach a front end can invoke the function. 'berth functions url --auth iam' restricts it."
+                : "Requests to this URL must be signed with an access key of tenant "
+                        + name.tenant()
+                        + ".";
+    }
+
+    /** Front ends serve a URL with its former settings until then. */
+    private static void awaitFrontEnds() {
+        Await.until(SiteCatalog.PROPAGATION, () -> false);
+    }
+
+    private void set(final StoredUrl url, final Boolean isPublic, final Boolean hasNamedHost) {
         if (!url.exists() || isPublic != null) {
             url.setPublic(isPublic == null ? connection.localCluster() != null : isPublic);
         }
-        if (addsHost) {
-            url.addHost();
+        if (hasNamedHost != null) {
+            url.setNamedHost(hasNamedHost);
         }
     }
 
@@ -117,6 +140,7 @@ final class FunctionUrls {
         final boolean exists = catalog.read(name).url().exists();
         if (exists) {
             catalog.edit(name, function -> function.url().delete());
+            awaitFrontEnds();
         }
         return exists;
     }

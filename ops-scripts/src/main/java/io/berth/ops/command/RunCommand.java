@@ -231,7 +231,7 @@ public final class RunCommand extends ReportingCommand {
                                             cell.catalog(output::warn),
                                             new FunctionName(function.tenant(), function.name()),
                                             null)
-                                    .ensure(null, false, new HostOptions(), output));
+                                    .ensure(null, null, new HostOptions(), output));
                     return;
                 }
             }

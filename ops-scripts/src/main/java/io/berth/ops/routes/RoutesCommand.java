@@ -123,11 +123,11 @@ public final class RoutesCommand {
                                                                         wanted.route()
                                                                                 .function())));
                                 warnOfTenantIsolation(cell, name.tenant(), wanted.route());
-                                if (added.before().routes().isEmpty() && hasUrl(cell, name)) {
+                                if (added.before().routes().isEmpty() && isHostOfUrl(cell, name)) {
                                     output.tell(
                                             "warning: the site takes this host from the URL of function "
                                                     + name.name()
-                                                    + ", which keeps only its path");
+                                                    + ", which keeps its other addresses");
                                 }
                                 return added;
                             });
@@ -154,12 +154,12 @@ public final class RoutesCommand {
             return ServerFunctions.takesHttp(cell.catalog(output::warn), owner, function);
         }
 
-        private boolean hasUrl(final AdminSession cell, final SiteName name) {
+        private boolean isHostOfUrl(final AdminSession cell, final SiteName name) {
             return cell.findFunction(name.tenant(), name.name()) != null
                     && cell.catalog(output::warn)
                             .read(new FunctionName(name.tenant(), name.name()))
                             .url()
-                            .exists();
+                            .hasNamedHost();
         }
 
         private void warnOfTenantIsolation(

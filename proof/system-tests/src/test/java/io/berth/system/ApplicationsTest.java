@@ -162,6 +162,21 @@ class ApplicationsTest extends Applications {
     }
 
     @Test
+    void shouldGiveVariablesTheSecretHostOfAUrlAndKeepIt() throws IOException {
+        write(
+                "process.env.HOOK ?? 'hooked'",
+                function("hook", "FunctionUrlConfig: {AuthType: NONE}"),
+                routed("teller", "Environment: {Variables: {HOOK: !GetAtt hookUrl.FunctionUrl}}"));
+        final String report = berth.ok("deploy --name secret", dir);
+
+        final String url = get("secret").replace("200 ", "");
+        assertTrue(url.matches("http://hook-\\w{24}\\.default\\.localhost:\\d+/"), url);
+        assertHasRow(report, url);
+        assertEquals("200 hooked", send(URI.create(url).getHost(), "GET /"));
+        assertHasRow(berth.ok("deploy --name secret", dir), "Nothing changed");
+    }
+
+    @Test
     void shouldRemoveRollBackWithoutFilesAndDelete() throws IOException {
         writeLayer();
         final String layer =

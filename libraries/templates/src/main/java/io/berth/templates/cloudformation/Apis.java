@@ -139,8 +139,8 @@ final class Apis {
                             }
                             final String url =
                                     stack.inputs()
-                                            .urlOfHost()
-                                            .apply(api.label())
+                                            .addresses()
+                                            .urlOfHost(api.label())
                                             .replaceFirst("/$", "");
                             final String segment = Objects.toString(match.group(3), "");
                             return Matcher.quoteReplacement(

@@ -2,6 +2,7 @@ package io.berth.templates.cloudformation;
 
 import io.berth.events.InvokeConfig;
 import io.berth.events.RetryPolicy;
+import io.berth.routes.UrlPermission;
 import io.berth.templates.FunctionSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +22,8 @@ final class Attachments {
     private static final String ALIAS_TYPE = "AWS::Lambda::Alias";
     private static final String VERSION_TYPE = "AWS::Lambda::Version";
     private static final String URL_TYPE = "AWS::Lambda::Url";
+    private static final List<String> CALLER_CONDITIONS =
+            List.of("SourceArn", "SourceAccount", "PrincipalOrgID", "EventSourceToken");
     private static final int MAX_PROVISIONED = 1_000_000;
 
     private final Stack stack;
@@ -58,6 +61,11 @@ final class Attachments {
                     ".FunctionUrl",
                     "TargetFunctionArn",
                     callee -> functions.urlOf(qualified(callee, url)));
+            define(
+                    url,
+                    ".FunctionArn",
+                    "TargetFunctionArn",
+                    callee -> functions.arnOf(qualified(callee, url).name()));
         }
     }
 
@@ -110,7 +118,7 @@ final class Attachments {
                 URL_TYPE,
                 "TargetFunctionArn",
                 deployed,
-                (url, callee) -> addUrl(qualified(callee, url), url.properties()));
+                (url, callee) -> addUrl(qualified(callee, url), url.properties(), false));
         forEach(
                 "AWS::Lambda::EventInvokeConfig",
                 FUNCTION,
@@ -153,7 +161,7 @@ final class Attachments {
                             false);
         }
         if (function.get("FunctionUrlConfig").isPresent()) {
-            addUrl(callee, function.get("FunctionUrlConfig"));
+            addUrl(callee, function.get("FunctionUrlConfig"), true);
         }
         if (function.get("EventInvokeConfig").isPresent()) {
             addInvokeConfig(
@@ -198,12 +206,22 @@ final class Attachments {
                         DeploymentPreferences.read(properties.get(DeploymentPreferences.KEY))));
     }
 
-    private void addUrl(final Callee callee, final Property config) {
+    /** {@code isSam} is true if SAM would add the permission that a public URL needs. */
+    private void addUrl(final Callee callee, final Property config, final boolean isSam) {
         if (urlsOf(callee.function()).stream()
                 .anyMatch(one -> Objects.equals(one.alias(), callee.qualifier()))) {
             throw config.error(callee.name() + " already has a URL: remove one");
         }
-        final boolean isPublic = config.get("AuthType").oneOf("AWS_IAM", "NONE").equals("NONE");
+        final Property auth = config.get("AuthType");
+        final boolean asksForNoKey = auth.oneOf("AWS_IAM", "NONE").equals("NONE");
+        final boolean isPublic = asksForNoKey && (isSam || isPermitted(callee));
+        if (asksForNoKey && !isPublic) {
+            auth.note(
+                    "the URL is not public without a permission: add an AWS::Lambda::Permission for "
+                            + UrlPermission.ACTION
+                            + " with the principal *",
+                    true);
+        }
         final boolean isStreamed =
                 !config.get("InvokeMode").oneOf("BUFFERED", "RESPONSE_STREAM").equals("BUFFERED");
         add(
@@ -213,7 +231,23 @@ final class Attachments {
                         callee.qualifier(),
                         isPublic,
                         isStreamed,
-                        CorsSettings.ofLists(config.get("Cors"))));
+                        CorsSettings.ofLists(config.get("Cors")),
+                        stack.inputs().addresses().idOfUrl(callee.function(), callee.qualifier())));
+    }
+
+    private boolean isPermitted(final Callee callee) {
+        for (final Resource permission : stack.all("AWS::Lambda::Permission")) {
+            if (permission.get("Principal").peek().textOrEmpty().equals("*")
+                    && UrlPermission.isCoveredBy(permission.get("Action").peek().textOrEmpty())
+                    && !permission.get("FunctionUrlAuthType").peek().textOrEmpty().equals("AWS_IAM")
+                    && CALLER_CONDITIONS.stream().noneMatch(permission.properties()::has)
+                    && callee.equals(Callee.of(stack, permission.get(FUNCTION)))) {
+                permission.claim();
+                permission.properties().accept();
+                return true;
+            }
+        }
+        return false;
     }
 
     private void addInvokeConfig(final Callee callee, final String id, final Property config) {

@@ -3,7 +3,7 @@ package io.berth.templates.cloudformation;
 import io.berth.aws.Arn;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.FunctionSetting;
-import io.berth.routes.HostNames;
+import io.berth.templates.Addresses;
 import io.berth.templates.FunctionSpec;
 import io.berth.templates.MissingValue;
 import io.berth.templates.document.Node;
@@ -84,9 +84,10 @@ final class Functions {
     }
 
     String urlOf(final Callee callee) {
-        return stack.inputs()
-                .urlOfHost()
-                .apply(HostNames.labelOfFunction(callee.function(), callee.qualifier()));
+        final Addresses addresses = stack.inputs().addresses();
+        final String id = addresses.idOfUrl(callee.function(), callee.qualifier());
+        return addresses.urlOfHost(
+                FunctionSpec.Url.labelOf(callee.function(), callee.qualifier(), id));
     }
 
     /** Returns the default name while the written one is missing. */

@@ -76,7 +76,7 @@ public final class Templates {
                         inputs.region() == null ? config.region() : inputs.region(),
                         parameters,
                         inputs.environment(),
-                        inputs.urlOfHost(),
+                        inputs.addresses(),
                         inputs.secrets(),
                         inputs.brokerOfRegion(),
                         inputs.leftOut(),

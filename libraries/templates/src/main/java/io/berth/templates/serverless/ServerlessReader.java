@@ -103,7 +103,7 @@ public final class ServerlessReader {
                                 region,
                                 parameters,
                                 environment,
-                                inputs.urlOfHost(),
+                                inputs.addresses(),
                                 inputs.secrets(),
                                 inputs.brokerOfRegion(),
                                 inputs.leftOut(),

@@ -1,5 +1,6 @@
 package io.berth.templates.serverless;
 
+import io.berth.routes.UrlPermission;
 import io.berth.templates.Position;
 import io.berth.templates.document.Node;
 import java.util.LinkedHashMap;
@@ -227,6 +228,19 @@ record ServiceFunction(Service service, String key) {
                         url.get("invokeMode"),
                         "Cors",
                         ServiceCors.ofUrl(url));
+        if (isPublic) {
+            service.stack()
+                    .add(
+                            url.position(),
+                            id("LambdaPermissionFnUrl"),
+                            "AWS::Lambda::Permission",
+                            "FunctionName",
+                            target(url.position()),
+                            "Action",
+                            UrlPermission.ACTION,
+                            "Principal",
+                            "*");
+        }
     }
 
     private void addEventSettings() {

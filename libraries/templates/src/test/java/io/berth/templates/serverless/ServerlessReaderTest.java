@@ -160,10 +160,11 @@ class ServerlessReaderTest {
                 List.of(new FunctionSpec.Alias("provisioned", true, 2, null)),
                 functions.get(0).aliases());
         assertEquals(
-                List.of(new FunctionSpec.Url("provisioned", false, true, null)),
+                List.of(new FunctionSpec.Url("provisioned", false, true, null, null)),
                 functions.get(0).urls());
         assertEquals(
-                List.of(new FunctionSpec.Url(null, true, false, null)), functions.get(1).urls());
+                List.of(new FunctionSpec.Url(null, true, false, null, null)),
+                functions.get(1).urls());
         final InvokeConfig config = functions.get(0).invokeConfigs().get(0);
         assertEquals(
                 new InvokeConfig(

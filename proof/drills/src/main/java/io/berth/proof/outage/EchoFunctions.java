@@ -8,6 +8,7 @@ import io.berth.routes.HostNames;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.PayloadFormat;
 import io.berth.routes.Site;
+import io.berth.routes.UrlPermission;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -72,6 +73,12 @@ final class EchoFunctions {
                 create(
                         "/2021-10-31/functions/" + name + "/url",
                         Json.object().put("AuthType", "NONE"));
+        create(
+                API + "/" + name + "/policy",
+                Json.object()
+                        .put("StatementId", "url")
+                        .put("Action", UrlPermission.ACTION)
+                        .put("Principal", "*"));
         return new Endpoint(URI.create(created.get("FunctionUrl").asText()).getRawPath());
     }
 

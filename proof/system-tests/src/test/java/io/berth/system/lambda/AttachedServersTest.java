@@ -136,6 +136,7 @@ class AttachedServersTest {
                                         .body())
                         .path("FunctionUrl")
                         .asText();
+        cluster.berthByAddress().ok("functions url large --auth none");
 
         assertArrayEquals(body, Http.request("POST", url + "twice", body).download());
     }

@@ -69,6 +69,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(180)
 @Tag("concurrent")
 class ControlPlaneTest {
+    private static final String FOR_EVERYBODY =
+            "{StatementId:'all',Action:'lambda:InvokeFunctionUrl',Principal:'*'}";
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     /** Without the recordings, only the statuses are compared. */
@@ -354,6 +356,27 @@ class ControlPlaneTest {
     }
 
     @Test
+    void shouldOpenAUrlOnlyWhileAPermissionAllowsEverybody() {
+        ask("POST <functions> {<new>}");
+        final String url =
+                URI.create(ask("POST <url> {AuthType:'NONE'}").path("FunctionUrl").asText())
+                        .getPath();
+        assertEquals(403, send("GET " + url).join().statusCode());
+        ask("POST <it>/policy " + FOR_EVERYBODY);
+        awaitStatus(url, 201);
+        ask("PUT <url> {AuthType:'NONE'}");
+        ask("DELETE <it>/policy/all");
+        awaitStatus(url, 403);
+
+        cluster.berthByAddress().ok("functions url " + function + " --auth none");
+        ask("PUT <url> {AuthType:'NONE'}");
+        assertEquals(201, send("GET " + url).join().statusCode());
+        ask("POST <it>/policy " + FOR_EVERYBODY);
+        ask("DELETE <it>/policy/all");
+        awaitStatus(url, 403);
+    }
+
+    @Test
     void shouldListAndDeleteAFunctionWhoseFilesNoNodeHas() {
         final String lost = "0".repeat(64);
         ask("POST <functions> {<new>}");
@@ -452,6 +475,7 @@ class ControlPlaneTest {
                                         .path("FunctionUrl")
                                         .asText())
                         .getPath();
+        ask("POST <it>/policy?Qualifier=live " + FOR_EVERYBODY);
         final HttpResponse<String> answer = send("GET " + url + "a?b=c").join();
         assertEquals(201, answer.statusCode(), answer.body());
         assertEquals(List.of("a=1"), answer.headers().allValues("Set-Cookie"));

@@ -3,6 +3,7 @@ package io.berth.system.lambda;
 import static io.berth.system.TestCluster.oneNode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.berth.catalog.Change;
 import io.berth.client.FunctionVersions;
@@ -16,9 +17,11 @@ import io.berth.testing.Berth;
 import io.berth.testing.Program;
 import io.berth.wire.Identity;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -73,7 +76,7 @@ class HostsTest {
             berth.ok("routes add web ANY $default Login_App --tenant " + tenant);
         }
         berth.ok("functions publish Login_App --tenant shop --alias live");
-        berth.ok("functions url Login_App:live --tenant shop --auth none");
+        berth.ok("functions url Login_App:live --tenant shop --auth none --add-host");
     }
 
     @Test
@@ -148,6 +151,34 @@ class HostsTest {
         berth.ok("functions url old --add-host");
         assertEquals("200", status(1, "old.default.apps.test", "/"));
         assertEquals("200", status(1, "127.0.0.1", "/url/default/old/" + id + "/"));
+    }
+
+    @Test
+    void shouldServeAPublicUrlOnlyAtAHostThatCannotBeGuessed() {
+        berth.ok(
+                "functions create hook --runtime node --handler index.handler --code "
+                        + RESOURCES.resolve("hosts"));
+        final String host = hostOf("functions url hook --auth none");
+        assertEquals(
+                List.of("200", "404", "404"),
+                Stream.of(host, "hook.default.apps.test", "hook.default.localhost")
+                        .map(one -> status(1, one, "/"))
+                        .toList());
+
+        assertEquals("hook.default.apps.test", hostOf("functions url hook --add-host"));
+        assertEquals("200", status(1, "hook.default.apps.test", "/"));
+        assertEquals(host, hostOf("functions url hook --remove-host"));
+        assertEquals("404", status(1, "hook.default.apps.test", "/"));
+
+        berth.ok("functions url hook --delete");
+        assertEquals("404", status(1, host, "/"));
+        assertNotEquals(host, hostOf("functions url hook --auth none"));
+        assertEquals("404", status(1, host, "/"));
+    }
+
+    private static String hostOf(final String command) {
+        final String report = berth.expect(0, command + " --domain apps.test --json").out();
+        return URI.create(TestCluster.parse(report).path("hostUrl").asText()).getHost();
     }
 
     @Test

@@ -58,9 +58,7 @@ final class DetailsRoute {
                     .put("urlPath", url.exists() ? url.path() : "")
                     .put(
                             "urlOfHost",
-                            url.exists() && !url.isSecret()
-                                    ? hosts.urlOf(request, name.tenant(), url.label())
-                                    : "")
+                            url.exists() ? hosts.urlOf(request, name.tenant(), url.label()) : "")
                     .put("isUrlPublic", url.isPublic())
                     .putPOJO("route", one.route());
         }

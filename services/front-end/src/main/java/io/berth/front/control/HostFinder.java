@@ -5,6 +5,7 @@ import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
 import io.berth.catalog.SiteCatalog;
 import io.berth.catalog.StoredFunction;
+import io.berth.catalog.StoredUrl;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.front.gateway.GatewayErrors;
@@ -13,6 +14,7 @@ import io.berth.front.host.HostContent;
 import io.berth.front.host.TenantHost;
 import io.berth.front.http.LambdaError;
 import io.berth.front.lookup.LeaderWatch;
+import io.berth.front.url.FunctionUrl;
 import io.berth.routes.HostNames;
 import io.berth.routes.Site;
 import java.io.IOException;
@@ -25,9 +27,6 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class HostFinder {
     private static final int MAX_REMEMBERED = 4_096;
-
-    /** A label that is cut to fit keeps at least this much of its function's name. */
-    private static final int KEPT_OF_NAME = 50;
 
     private final Catalog catalog;
     private final FunctionLists lists;
@@ -113,25 +112,20 @@ final class HostFinder {
 
     private HostContent urlOf(final TenantHost host) {
         final FunctionName last = functions.get(host);
-        final HostContent same =
-                last == null ? null : UrlConfigRoutes.hostContentOf(catalog, catalog.read(last));
+        final HostContent same = last == null ? null : urlAt(host, catalog.read(last));
         if (same != null) {
             return same;
         }
         functions.remove(host);
         for (final String name :
                 lists.names(host.tenant()).stream()
-                        .filter(one -> mayOwn(one, host.label()))
+                        .filter(one -> HostNames.mayBeOfFunction(host.label(), one))
                         .sorted()
                         .toList()) {
             final StoredFunction function = catalog.read(new FunctionName(host.tenant(), name));
             for (final StoredFunction one : function.withAliases()) {
-                final HostContent content =
-                        HostNames.labelOfFunction(name, one.name().qualifier()).equals(host.label())
-                                ? UrlConfigRoutes.hostContentOf(catalog, one)
-                                : null;
+                final HostContent content = urlAt(host, one);
                 if (content != null) {
-
                     functions.put(host, one.name());
                     return content;
                 }
@@ -140,11 +134,19 @@ final class HostFinder {
         return null;
     }
 
-    /** Returns whether the label may be that of the function or of one of its aliases. */
-    private static boolean mayOwn(final String function, final String label) {
-        final String own = HostNames.labelOf(function);
-        return own.equals(label)
-                || label.startsWith(own + "--")
-                || own.length() >= KEPT_OF_NAME && label.startsWith(own.substring(0, KEPT_OF_NAME));
+    /** Returns the function's URL if it has one at this host, and otherwise null. */
+    private HostContent urlAt(final TenantHost host, final StoredFunction function) {
+        final StoredUrl url = function.url();
+        final boolean isByName = host.label().equals(url.namedLabel());
+        final boolean isGuessed = isByName && url.isSecret();
+        if (!url.exists()
+                || !isByName && !host.label().equals(url.secretLabel())
+                || isGuessed && !host.isLocal()) {
+            return null;
+        }
+        return new HostContent.OfUrl(
+                new FunctionUrl(function.name(), url.id()),
+                UrlConfigRoutes.entryOf(catalog, function).settings(),
+                isGuessed);
     }
 }

@@ -1,26 +1,30 @@
 package io.berth.front.control;
 
+import static io.berth.catalog.StoredFunction.POLICY;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
 import io.berth.catalog.StoredFunction;
+import io.berth.catalog.StoredUrl;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.NameParser;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.json.Json;
+import io.berth.routes.UrlPermission;
 import io.berth.wire.Qualifier;
 import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The Lambda API routes for resource policies. Policies are stored but not enforced; they exist
- * because tools add one to each function URL and read it back.
+ * The Lambda API routes for resource policies. A policy decides only whether a function URL is
+ * public, because Berth has no principals other than access keys.
  */
 final class PolicyRoutes {
     private static final String PATH = FunctionRoutes.ONE + "/policy";
-    private static final String POLICY = "Policy";
     private static final String EQUALS = "StringEquals";
     private static final int LONGEST = 1_024;
     private static final int MAX_BYTES = 20 << 10;
@@ -79,7 +83,12 @@ final class PolicyRoutes {
                     }
                 });
         final Warnings warnings = new Warnings();
-        warnings.add("the policy has no effect: access keys alone decide who may call a function");
+        if (!StoredUrl.isOpenedBy(Json.MAPPER.valueToTree(statement))) {
+            warnings.add(
+                    "the statement has no effect: only "
+                            + UrlPermission.ACTION
+                            + " for the principal * does, and access keys decide all else");
+        }
         return warnings.respond(
                 201, Json.object().put("Statement", statement.toString()), name, log);
     }
@@ -93,11 +102,16 @@ final class PolicyRoutes {
                         throw LambdaError.notFound("No policy found for: " + function.name().arn());
                     }
                     final ObjectNode statements = statements(function, request.query("RevisionId"));
-                    if (statements.remove(id) == null) {
+                    final JsonNode removed = statements.remove(id);
+                    if (removed == null) {
                         throw LambdaError.notFound(
                                 statements.isEmpty()
                                         ? "No policy is associated with the given resource."
                                         : "Statement " + id + " is not found in resource policy.");
+                    }
+                    // The owner means to close the URL, even if something else has opened it.
+                    if (StoredUrl.isOpenedBy(removed) && function.url().exists()) {
+                        function.url().requirePermission();
                     }
                 });
         return Response.empty(204);

@@ -10,13 +10,11 @@ import io.berth.catalog.StoredFunction;
 import io.berth.catalog.StoredUrl;
 import io.berth.catalog.TenantIsolationMode;
 import io.berth.client.FunctionInfo;
-import io.berth.front.host.HostContent;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.NameParser;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
-import io.berth.front.url.FunctionUrl;
 import io.berth.front.url.UrlDirectory;
 import io.berth.front.url.UrlSettings;
 import io.berth.json.Json;
@@ -53,7 +51,7 @@ final class UrlConfigRoutes {
                                         + "]. Error message:  FunctionUrlConfig exists for this Lambda function");
                     }
                     catalog.tenantIsolation.requireOff(name, TenantIsolationMode.URL);
-                    function.url().edit().setAll(settings);
+                    apply(settings, function.url());
                 });
         return Response.json(
                 201, show(request, catalog.read(catalog.shown(name))).without(StoredUrl.MODIFIED));
@@ -62,8 +60,17 @@ final class UrlConfigRoutes {
     private Response update(final Request request) {
         final FunctionName name = nameOf(request);
         final ObjectNode settings = settings(Input.of(request));
-        catalog.edit(name, function -> urlOf(existing(function)).edit().setAll(settings));
+        catalog.edit(name, function -> apply(settings, urlOf(existing(function))));
         return Response.json(200, show(request, catalog.read(catalog.shown(name))));
+    }
+
+    /** As in Lambda, the auth type NONE alone opens no URL. One that is open stays so. */
+    private static void apply(final ObjectNode settings, final StoredUrl url) {
+        final boolean wasPublic = url.isPublic();
+        url.edit().setAll(settings);
+        if (!wasPublic) {
+            url.requirePermission();
+        }
     }
 
     private Response delete(final Request request) {
@@ -96,24 +103,14 @@ final class UrlConfigRoutes {
                                 url.isPublic(),
                                 url.isStreamed(),
                                 url.cors(),
-                                takesHttp(catalog, function)))
+                                takesHttp(catalog, function),
+                                url.lacksPermission()))
                 : null;
     }
 
     private static boolean takesHttp(final Catalog catalog, final StoredFunction function) {
         final FunctionInfo latest = catalog.find(function.name().withQualifier(null));
         return latest != null && latest.settings().takesHttp();
-    }
-
-    /** Returns the function's URL as the content of its host, or null if it has no URL. */
-    static HostContent hostContentOf(final Catalog catalog, final StoredFunction function) {
-        final UrlDirectory.Entry url = entryOf(catalog, function);
-        return url == null
-                ? null
-                : new HostContent.OfUrl(
-                        new FunctionUrl(function.name(), url.id()),
-                        url.settings(),
-                        function.url().isSecret());
     }
 
     private static ObjectNode settings(final Input input) {

@@ -13,8 +13,8 @@ public sealed interface HostContent {
     /**
      * A function URL.
      *
-     * @param isSecret whether the URL is public and older than hosts, so that only its random path
-     *     protects it.
+     * @param isSecret whether only its address protects the URL, and this host lacks the secret
+     *     part.
      */
     record OfUrl(FunctionUrl url, UrlSettings settings, boolean isSecret, RouteName routeName)
             implements HostContent {

@@ -11,7 +11,7 @@ import io.berth.routes.HostNames;
  * @param name the whole host name, in lower case and without a port.
  */
 public record TenantHost(String tenant, String label, String name) {
-    boolean isLocal() {
+    public boolean isLocal() {
         return name.endsWith('.' + HostNames.LOCAL_DOMAIN);
     }
 }

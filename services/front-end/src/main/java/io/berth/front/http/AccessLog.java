@@ -7,6 +7,7 @@ import io.berth.concurrent.BackgroundThread;
 import io.berth.concurrent.TenantShares;
 import io.berth.json.Json;
 import io.berth.metrics.Samples;
+import io.berth.routes.HostNames;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -196,7 +197,7 @@ public final class AccessLog implements AutoCloseable {
                         caller == null || caller.accessKeyId().isEmpty()
                                 ? null
                                 : caller.accessKeyId())
-                .put("host", entry.host)
+                .put("host", entry.host == null ? null : HostNames.withoutSecret(entry.host))
                 .put("method", entry.method)
                 .put("path", URL_ID.matcher(entry.path).replaceFirst("$1-"))
                 .put("status", entry.status)

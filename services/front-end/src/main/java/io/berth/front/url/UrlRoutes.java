@@ -11,6 +11,7 @@ import io.berth.front.invoke.HttpInvocation;
 import io.berth.routes.ApiKind;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.Site;
+import io.berth.routes.UrlPermission;
 import io.berth.wire.PayloadLimits;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -112,6 +113,12 @@ public final class UrlRoutes {
             final UrlSettings settings) {
         if (settings.cors() != null && CorsHeaders.preflightMethod(request) != null) {
             return CompletableFuture.completedFuture(Response.empty(200));
+        }
+        if (settings.lacksPermission()) {
+            throw LambdaError.denied(
+                    "Forbidden: the function's policy does not make this URL public: add a permission for "
+                            + UrlPermission.ACTION
+                            + " with the principal *, or run 'berth functions url' with --auth none.");
         }
         final Caller signer =
                 settings.isPublic() ? null : signerOf(request, url.function().tenant());

@@ -8,10 +8,16 @@ import io.berth.routes.Cors;
  * @param isPublic whether the URL can be called without an access key.
  * @param cors null if the function handles CORS itself.
  * @param takesHttp whether requests pass through to attached servers, instead of becoming events.
+ * @param lacksPermission whether the URL is closed to everybody, until its policy opens it.
  */
-public record UrlSettings(boolean isPublic, boolean isStreamed, Cors cors, boolean takesHttp) {
+public record UrlSettings(
+        boolean isPublic,
+        boolean isStreamed,
+        Cors cors,
+        boolean takesHttp,
+        boolean lacksPermission) {
     /** Creates the settings of a function that takes events. */
     public UrlSettings(final boolean isPublic, final boolean isStreamed, final Cors cors) {
-        this(isPublic, isStreamed, cors, false);
+        this(isPublic, isStreamed, cors, false, false);
     }
 }

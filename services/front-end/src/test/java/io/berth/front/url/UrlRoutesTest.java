@@ -255,6 +255,15 @@ class UrlRoutesTest implements Invoker, HeaderAuthenticator {
     }
 
     @Test
+    void shouldNameThePermissionThatAClosedUrlLacks() throws IOException {
+        settings = new UrlSettings(false, false, null, false, true);
+        final Peer.Answer answer = served.ask("GET " + URL, "");
+        assertEquals(403, answer.status());
+        assertTrue(answer.body().contains("lambda:InvokeFunctionUrl"), answer::body);
+        assertEquals(List.of(), calls);
+    }
+
+    @Test
     void shouldAnswerPreflightsItselfAndLetAllowedOriginsReadRefusals() throws IOException {
         final String allowed = "Access-Control-Allow-Origin";
         settings =
