@@ -7,7 +7,7 @@ public interface Chunks {
     /**
      * Requests the next chunk without blocking.
      *
-     * @return a future that completes with null at the end of the body. A failure closes the
+     * @return a future that completes with null at the end of the body. A failure aborts the
      *     connection, so that the client does not mistake a truncated body for a complete one.
      */
     CompletableFuture<byte[]> next();

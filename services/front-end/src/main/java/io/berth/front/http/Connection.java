@@ -6,9 +6,11 @@ import io.berth.transport.HttpHeads;
 import io.berth.transport.ShortWrites;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.SingleThreadEventLoop;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -48,7 +50,7 @@ import javax.net.ssl.SSLException;
  * cancels no running call, as the client may retry to get the result. Runs on the channel's event
  * loop.
  */
-final class Connection extends ChannelInboundHandlerAdapter {
+final class Connection extends ChannelDuplexHandler {
     /** Bytes per write, which limits Netty's copies; also the least progress per idle timeout. */
     private static final int SLICE = 64 << 10;
 
@@ -77,6 +79,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private boolean hasTls;
     private boolean isLast;
     private boolean isOldHttp;
+
+    /** Whether a body is being sent whose end the client knows only from the connection's. */
+    private boolean endsByClosing;
 
     /** Whether the client has half-closed. Requests already received still get responses. */
     private volatile boolean hasPeerStopped;
@@ -333,6 +338,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
             channel.write(head, channel.voidPromise());
             write(LastHttpContent.EMPTY_LAST_CONTENT, this::finish);
         } else if (response.chunks() != null) {
+            if (isOldHttp && !HttpUtil.isContentLengthSet(head)) {
+                resetOnClose(true);
+            }
             write(head, this::pull);
         } else if (isFrequent(head.status())
                 && !hasTls
@@ -467,7 +475,22 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /** The kernel then also resets the connection if the process dies. */
+    private void resetOnClose(final boolean resets) {
+        endsByClosing = resets;
+        channel.config().setOption(ChannelOption.SO_LINGER, resets ? 0 : -1);
+    }
+
+    @Override
+    public void close(final ChannelHandlerContext context, final ChannelPromise promise) {
+        // Skip the TLS handler, whose close_notify would tell the client that the body is whole.
+        (endsByClosing ? channel.pipeline().firstContext() : context).close(promise);
+    }
+
     private void finish() {
+        if (endsByClosing && channel.isActive()) {
+            resetOnClose(false);
+        }
         account.releaseBody(sending.body().length);
         sending = null;
         if (state == State.DISCARDING) {
@@ -526,6 +549,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 || cause.getCause() instanceof RejectedExecutionException)) {
             dispatcher.tell("a connection", cause);
         }
-        context.close();
+        channel.close();
     }
 }

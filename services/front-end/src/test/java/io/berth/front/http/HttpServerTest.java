@@ -4,12 +4,14 @@ import static io.berth.front.http.Peer.request;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.testing.Eventually;
 import io.netty.handler.codec.DateFormatter;
 import java.io.IOException;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class HttpServerTest {
@@ -287,6 +290,28 @@ class HttpServerTest {
         peer.send(request("GET /stream", "")).head();
         pulled.take().completeExceptionally(new IOException("lost"));
         assertEquals("", peer.rest());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fails", "stops", "ends"})
+    void shouldResetAnHttp10ConnectionUnlessItsStreamIsWhole(final String end) throws Exception {
+        serve(Served.ROOMY);
+        final Peer peer = served.send("GET /stream HTTP/1.0\r\n\r\n");
+        peer.head();
+        pulled.take().complete("half\r\n".getBytes(UTF_8));
+        assertEquals("half", peer.line());
+
+        switch (end) {
+            case "fails" -> pulled.take().completeExceptionally(new IOException("lost"));
+            case "stops" -> served.server.close();
+            default -> pulled.take().complete(null);
+        }
+
+        if (end.equals("ends")) {
+            assertEquals("", peer.rest());
+        } else {
+            assertThrows(SocketException.class, peer::rest);
+        }
     }
 
     @ParameterizedTest

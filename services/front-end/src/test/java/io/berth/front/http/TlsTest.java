@@ -32,6 +32,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -64,7 +65,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The files are written by openssl. */
 @Timeout(60)
 @Tag("long")
-class TlsTest {
+class TlsTest implements Chunks {
 
     private static final String ASK = request("GET /base", "", "Host: localhost");
     private static final String SECURE = "200 https://localhost";
@@ -73,6 +74,7 @@ class TlsTest {
     @TempDir static Path made;
     @TempDir Path live;
     private final List<String> log = new ArrayList<>();
+    private final CompletableFuture<byte[]> endOfStream = new CompletableFuture<>();
     private ServerCertificate certificate;
     private Served served;
 
@@ -127,6 +129,7 @@ class TlsTest {
                 "/base",
                 request -> Response.of(200, null, request.baseUrl().getBytes(UTF_8)));
         routes.addBlocking("POST", "/echo", request -> Response.of(200, null, request.body()));
+        routes.addBlocking("GET", "/stream", request -> Response.streamed(200, null, this));
         routes.addBlocking("GET", "/ready", request -> Response.empty(200)).allowsPlainText();
         served =
                 new Served(
@@ -183,6 +186,30 @@ class TlsTest {
 
         assertEquals(SECURE, peer.answer().summary());
         assertEquals(body, peer.answer().body());
+    }
+
+    @Override
+    public CompletableFuture<byte[]> next() {
+        return endOfStream;
+    }
+
+    @Override
+    public void abandon() {}
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldEndTlsInOrderOnlyAfterAWholeHttp10Stream(final boolean isWhole) throws Exception {
+        serve("ec");
+        final Peer peer = trusting("ec").send("GET /stream HTTP/1.0\r\n\r\n");
+        assertEquals(200, peer.head().status());
+
+        if (isWhole) {
+            endOfStream.complete(null);
+            assertEquals("", peer.rest());
+        } else {
+            endOfStream.completeExceptionally(new IOException("lost"));
+            assertThrows(SocketException.class, peer::rest);
+        }
     }
 
     @Test

@@ -11,6 +11,8 @@ const { logError } = require("./logging.cjs");
 /** @typedef {import("./call.cjs").Call} Call */
 /** @typedef {(error?: Error | null) => void} Done */
 
+const NEVER_ENDED = "the stream was never ended: call its end(), or use pipeline()";
+
 class ResponseStream extends Writable {
   #call;
   #contentType = "application/octet-stream";
@@ -117,11 +119,11 @@ const streamed = (handler, highWaterMark) => async (call) => {
   };
   const closed = new Promise((resolve) => stream.on("close", resolve));
   stream.on("error", report).on("close", () => {
-    if (!call.isAnswered) report(runtimeError("TruncatedResponse", "the stream was never ended"));
+    if (!call.isAnswered) report(runtimeError("TruncatedResponse", NEVER_ENDED));
   });
   whenIdle(() => {
     if (stream.writableEnded || call.isAnswered) return call.release();
-    stream.end();
+    stream.destroy(); // a source that was piped into it may have broken off
     setImmediate(() => {}); // so that Node becomes idle once more
   });
   try {
