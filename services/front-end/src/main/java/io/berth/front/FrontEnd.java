@@ -26,7 +26,6 @@ import io.berth.front.events.AsyncInvoke;
 import io.berth.front.events.EventApi;
 import io.berth.front.figures.HttpFigures;
 import io.berth.front.gateway.Gateway;
-import io.berth.front.host.Cookies;
 import io.berth.front.host.HostRoutes;
 import io.berth.front.http.AccessLog;
 import io.berth.front.http.Authenticator;
@@ -268,8 +267,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                 .addTo(routes, new AsyncInvoke(events::submit, invoker));
         control.addTo(routes, ofEvents, settings.hosts(), imports);
         final HttpCalls calls = new HttpCalls(invoker, streams, settings.calls(), notes, tracer);
-        final UrlRoutes urls =
-                new UrlRoutes(control.urls(), calls, new Cookies(settings.hosts())::confineOnApi);
+        final UrlRoutes urls = new UrlRoutes(control.urls(), calls);
         urls.addTo(routes);
         new HostRoutes(
                         settings.hosts(),

@@ -15,26 +15,15 @@ import io.berth.routes.UrlPermission;
 import io.berth.wire.PayloadLimits;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 
 /** Serves function URLs. */
 public final class UrlRoutes {
-    /** The CSP that stops a function's web page from using the control plane on the same origin. */
-    private static final String SANDBOX =
-            "sandbox allow-scripts allow-forms allow-popups allow-modals allow-downloads";
-
     private final UrlDirectory directory;
     private final HttpCalls calls;
-    private final BiConsumer<String, Response> cookies;
 
-    /** {@code cookies} confines the cookies of a tenant's response on the API's host. */
-    public UrlRoutes(
-            final UrlDirectory directory,
-            final HttpCalls calls,
-            final BiConsumer<String, Response> cookies) {
+    public UrlRoutes(final UrlDirectory directory, final HttpCalls calls) {
         this.directory = directory;
         this.calls = calls;
-        this.cookies = cookies;
     }
 
     /** Adds the route for the URLs that are paths on the API's host. */
@@ -85,14 +74,10 @@ public final class UrlRoutes {
 
     private CompletableFuture<Response> serve(final Request request) {
         final FunctionUrl url = FunctionUrl.of(request);
+        final String prefix = url.path();
         return settingsOf(url)
-                .thenCompose(settings -> answer(request, url, url.path(), settings))
-                .thenApply(
-                        response -> {
-                            cookies.accept(url.function().tenant(), response);
-                            response.headers().remove("Service-Worker-Allowed");
-                            return response.header("Content-Security-Policy", SANDBOX);
-                        });
+                .thenCompose(settings -> answer(request, url, prefix, settings))
+                .thenApply(response -> SharedOrigin.confine(response, prefix));
     }
 
     /** Serves a request for a URL. {@code prefix} is empty if it came to the URL's own host. */

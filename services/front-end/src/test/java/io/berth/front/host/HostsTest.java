@@ -29,8 +29,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HostsTest implements Authenticator {
+    private static final String URL = "/url/shop/f/" + "0".repeat(32);
     private static final Site WEB =
             Site.empty("web")
                     .withRoutes(List.of(new HttpRoute("ANY", "$default", "f", PayloadFormat.V2)));
@@ -209,15 +211,33 @@ class HostsTest implements Authenticator {
                 front.headers("GET /", host, "Set-Cookie"));
     }
 
-    @Test
-    void shouldKeepCookiesOfTheApiHostFromTenantsHosts() throws IOException {
-        front.results.put(
-                "f",
-                "{'statusCode':200,'cookies':['a=1; Domain=example.com','b=1; Domain=proxy.example']}");
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "a=1; Domain=example.com|a=1",
+                "a=1; Domain=proxy.example; Secure|a=1; Secure",
+                "a=1; Path=/; HttpOnly|a=1; Path=URL; HttpOnly",
+                "a=1; pAth = /url/blog|a=1; pAth =URL/url/blog",
+                "a=1; Path=URL/cart;path=/|a=1; Path=URL/cart;path=URL",
+                "a=1; Path=URL|a=1; Path=URL",
+                "path=/; Path=cart|path=/"
+            })
+    void shouldConfineTheCookiesOfAUrlToItsPath(final String set, final String sent)
+            throws IOException {
+        front.results.put("f", "{'statusCode':200,'cookies':['" + set.replace("URL", URL) + "']}");
         assertEquals(
-                List.of("a=1", "b=1; Domain=proxy.example"),
-                front.headers(
-                        "GET /url/shop/f/" + "0".repeat(32), "berth.example.com", "Set-Cookie"));
+                List.of(sent.replace("URL", URL)),
+                front.headers("GET " + URL, "berth.example.com", "Set-Cookie"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"NEL", "Report-To", "Clear-Site-Data", "Strict-Transport-Security"})
+    void shouldSendAHeaderForTheWholeOriginOnlyFromATenantsHost(final String name)
+            throws IOException {
+        front.results.put("f", "{'statusCode':200,'headers':{'" + name + "':'1'}}");
+        assertEquals(List.of(), front.headers("GET " + URL, "berth.example.com", name));
+        assertEquals(List.of("1"), front.headers("GET /", "www.shop.example", name));
     }
 
     @Test

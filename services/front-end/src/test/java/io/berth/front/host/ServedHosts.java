@@ -114,8 +114,7 @@ final class ServedHosts implements Invoker, AutoCloseable {
                         new UrlDirectory(
                                 function -> new UrlDirectory.Entry("0".repeat(32), PUBLIC_URL),
                                 LeaderWatch.OFF),
-                        http,
-                        new Cookies(hosts)::confineOnApi);
+                        http);
         urls.addTo(routes);
         new HostRoutes(
                         hosts,

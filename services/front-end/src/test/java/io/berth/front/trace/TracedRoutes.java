@@ -69,8 +69,7 @@ final class TracedRoutes implements Invoker, Authenticator, AutoCloseable {
                                 streams,
                                 InvokeOptions.defaults(),
                                 (call, ended, text) -> {},
-                                tracer),
-                        (tenant, response) -> {})
+                                tracer))
                 .addTo(routes);
         served = new Served(routes, this, Served.ROOMY);
     }

@@ -61,8 +61,7 @@ class UrlRoutesTest implements Invoker, HeaderAuthenticator {
                                 new Streams(this, 0),
                                 InvokeOptions.defaults(),
                                 (call, ended, text) -> notes.add(text),
-                                Tracer.OFF),
-                        (tenant, response) -> {})
+                                Tracer.OFF))
                 .addTo(routes);
         served = new Served(routes, this, Served.ROOMY);
     }
