@@ -88,6 +88,7 @@ public final class Gateway {
                 route.authorizer() instanceof Authorizer.Iam
                         ? UrlRoutes.signerOf(request, site.tenant())
                         : null;
+        request.dropUntrustedHeaders();
         final EventContext context =
                 new EventContext(
                         site.site().name(),

@@ -98,7 +98,7 @@ public final class AccessLog implements AutoCloseable {
                 new Entry(
                         System.currentTimeMillis(),
                         request.sourceIp(),
-                        request.callerHasTls(),
+                        request.isSecure(),
                         request.knownCaller(),
                         request.route().isInvocation() && request.route().isOpen()
                                 ? request.chargedTenant()

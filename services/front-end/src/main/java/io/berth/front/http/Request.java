@@ -44,7 +44,6 @@ public final class Request {
     private final InetSocketAddress peer;
     private final boolean hasTls;
     private final Authenticator gate;
-    private final boolean hasTrustedProxies;
 
     /** Null unless the peer is a trusted proxy. */
     private final TrustedProxies.Forwarded forwarded;
@@ -73,11 +72,7 @@ public final class Request {
         this.head = head;
         this.peer = peer;
         this.gate = gate;
-        hasTrustedProxies = !proxies.isEmpty();
-        forwarded =
-                hasTrustedProxies
-                        ? proxies.callerBehind(peer.getAddress(), hasTls, head.headers())
-                        : null;
+        forwarded = proxies.callerBehind(peer.getAddress(), hasTls, head.headers());
         uri = URIS.build(head.uri().startsWith("/") ? head.uri() : withoutAuthority(head));
     }
 
@@ -205,13 +200,14 @@ public final class Request {
         return (forwarded == null ? peer.getAddress() : forwarded.address()).getHostAddress();
     }
 
-    /** Returns the X-Forwarded-For for a function, whose last entry is {@link #sourceIp}. */
-    public String forwardedFor() {
-        final String claimed =
-                forwarded == null
-                        ? String.join(",", headers().getAll(TrustedProxies.FOR))
-                        : forwarded.claimed();
-        return claimed.isEmpty() ? sourceIp() : claimed + ", " + sourceIp();
+    /**
+     * Removes the headers in which a proxy describes the caller, unless a trusted one has sent the
+     * request. Call this after {@link #caller}, because a signature may cover them.
+     */
+    public void dropUntrustedHeaders() {
+        if (forwarded == null) {
+            TrustedProxies.removeClaims(headers());
+        }
     }
 
     /** Returns the front end's URL as the client sees it, such as {@code http://localhost:9000}. */
@@ -219,15 +215,8 @@ public final class Request {
         return (isSecure() ? "https://" : "http://") + headers().get("Host", "localhost");
     }
 
-    /** Returns whether the client uses TLS, to this front end or to a proxy before it. */
+    /** Returns whether the client uses TLS, to this front end or to a trusted proxy before it. */
     public boolean isSecure() {
-        // Links must work behind a proxy that is not listed, and a false claim harms only its
-        // sender.
-        return callerHasTls() || !hasTrustedProxies && "https".equals(header(TrustedProxies.PROTO));
-    }
-
-    /** Like {@link #isSecure}, but believes only a trusted proxy. */
-    boolean callerHasTls() {
         return forwarded == null ? hasTls : forwarded.hasTls();
     }
 

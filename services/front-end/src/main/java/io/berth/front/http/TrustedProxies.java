@@ -4,6 +4,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.NetUtil;
 import java.math.BigInteger;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,14 +20,14 @@ public final class TrustedProxies {
     private static final Pattern RANGE = Pattern.compile("([^/]+)(?:/(\\d{1,3}))?");
     private static final Pattern WITH_PORT = Pattern.compile("(\\[.+]|[\\d.]+):\\d+");
 
+    /** Many servers read an underscore in a name as a hyphen. */
+    private static final Pattern CLAIM =
+            Pattern.compile("(?i)forwarded|x[-_]forwarded[-_].*|x[-_]real[-_]ip");
+
     private final List<Range> ranges;
 
-    /**
-     * The caller behind a trusted proxy.
-     *
-     * @param claimed the entries of X-Forwarded-For before the address, which nobody has verified.
-     */
-    record Forwarded(InetAddress address, boolean hasTls, String claimed) {}
+    /** The caller behind a trusted proxy. */
+    record Forwarded(InetAddress address, boolean hasTls) {}
 
     private record Range(int bytes, BigInteger network, int hostBits) {
         boolean contains(final byte[] address) {
@@ -65,12 +66,26 @@ public final class TrustedProxies {
         throw new IllegalArgumentException("'" + text + "' is not an address or a range");
     }
 
-    boolean isEmpty() {
-        return ranges.isEmpty();
+    /** Removes the headers that frameworks believe because they expect a proxy to set them. */
+    static void removeClaims(final HttpHeaders headers) {
+        final List<CharSequence> claims = new ArrayList<>();
+        headers.iteratorCharSequence()
+                .forEachRemaining(
+                        header -> {
+                            if (isClaim(header.getKey())) {
+                                claims.add(header.getKey());
+                            }
+                        });
+        claims.forEach(headers::remove);
+    }
+
+    /** The first letter spares most headers the pattern. */
+    private static boolean isClaim(final CharSequence name) {
+        return "xXfF".indexOf(name.charAt(0)) >= 0 && CLAIM.matcher(name).matches();
     }
 
     private boolean trusts(final InetAddress address) {
-        return !isEmpty()
+        return !ranges.isEmpty()
                 && ranges.stream().anyMatch(range -> range.contains(address.getAddress()));
     }
 
@@ -95,10 +110,7 @@ public final class TrustedProxies {
         }
         final String schemes = String.join(",", headers.getAll(PROTO));
         final String scheme = schemes.substring(schemes.lastIndexOf(',') + 1).strip();
-        return new Forwarded(
-                caller,
-                scheme.isEmpty() ? hasTls : scheme.equalsIgnoreCase("https"),
-                entries.substring(0, end));
+        return new Forwarded(caller, scheme.isEmpty() ? hasTls : scheme.equalsIgnoreCase("https"));
     }
 
     /** Returns null for anything but an address. It never looks up a name. */

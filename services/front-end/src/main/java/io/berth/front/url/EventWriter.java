@@ -104,7 +104,7 @@ abstract class EventWriter {
         }
 
         final boolean isSecure = request.isSecure();
-        put(headers, "x-forwarded-for", "X-Forwarded-For", request.forwardedFor());
+        put(headers, "x-forwarded-for", "X-Forwarded-For", request.sourceIp());
         put(headers, "x-forwarded-proto", "X-Forwarded-Proto", isSecure ? "https" : "http");
         put(headers, "x-forwarded-port", "X-Forwarded-Port", port(isSecure));
         if (!context.prefix().isEmpty()) {

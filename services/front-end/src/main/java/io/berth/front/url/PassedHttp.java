@@ -62,7 +62,7 @@ public final class PassedHttp {
                 add(head, name, header.getValue().toString());
             }
         }
-        add(head, FOR, request.forwardedFor());
+        add(head, FOR, request.sourceIp());
         add(head, PROTO, request.isSecure() ? "https" : "http");
         add(head, REQUEST_ID, request.id());
         if (!context.prefix().isEmpty()) {

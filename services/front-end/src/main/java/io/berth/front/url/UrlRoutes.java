@@ -110,6 +110,7 @@ public final class UrlRoutes {
         if (signer == null && !settings.isPublic()) {
             throw FunctionUrl.forbidden();
         }
+        request.dropUntrustedHeaders();
         final EventContext context =
                 new EventContext(
                         url.id(),

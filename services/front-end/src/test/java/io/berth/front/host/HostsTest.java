@@ -263,4 +263,24 @@ class HostsTest implements Authenticator {
                 "400 application/xml",
                 answer.status() + " " + answer.headers().get("Content-Type"));
     }
+
+    @Test
+    void shouldNotLetACallerPoseAsAProxy() throws IOException {
+        for (final String target : List.of("web.shop.localhost/", "localhost" + URL)) {
+            front.served.ask(
+                    "GET http://" + target,
+                    "",
+                    "X-Forwarded-Proto: https",
+                    "X-Forwarded-For: 192.0.2.7",
+                    "X-Forwarded-Host: other.example");
+            assertEquals(
+                    List.of("http", "127.0.0.1", ""),
+                    front.fields(
+                            0,
+                            "/headers/x-forwarded-proto",
+                            "/headers/x-forwarded-for",
+                            "/headers/x-forwarded-host"));
+        }
+        assertEquals(2, front.calls.size());
+    }
 }

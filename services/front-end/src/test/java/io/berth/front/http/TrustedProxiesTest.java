@@ -34,42 +34,52 @@ class TrustedProxiesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "''|192.0.2.7|192.0.2.7, 127.0.0.1",
-                "127.0.0.2/31, ::/0|192.0.2.7|192.0.2.7, 127.0.0.1",
+                "''|192.0.2.7|127.0.0.1",
+                "127.0.0.2/31, ::/0|192.0.2.7|127.0.0.1",
                 "127.0.0.0/31|192.0.2.7|192.0.2.7",
                 "127.0.0.1||127.0.0.1",
-                "127.0.0.1|127.0.0.1;192.0.2.7|127.0.0.1, 192.0.2.7",
-                "127.0.0.1, 10.0.0.0/8|10.0.0.1, 192.0.2.7:80, 10.9.9.9|10.0.0.1, 192.0.2.7",
+                "127.0.0.1|127.0.0.1;192.0.2.7|192.0.2.7",
+                "127.0.0.1, 10.0.0.0/8|10.0.0.1, 192.0.2.7:80, 10.9.9.9|192.0.2.7",
                 "127.0.0.1 fd00::/8|[2001:db8::7]:80, fd12::1|2001:db8:0:0:0:0:0:7",
                 "127.0.0.1|192.0.2.7, ::ffff:127.0.0.1|192.0.2.7",
-                "127.0.0.1|192.0.2.7, localhost|192.0.2.7, localhost, 127.0.0.1",
-                "127.0.0.1|192.0.2.7,|192.0.2.7,, 127.0.0.1"
+                "127.0.0.1|192.0.2.7, localhost|127.0.0.1",
+                "127.0.0.1|192.0.2.7,|127.0.0.1"
             })
     void shouldTakeTheLastAddressThatIsNotATrustedProxy(
-            final String trusted, final String sent, final String passedOn) {
+            final String trusted, final String sent, final String caller) {
         final Request request = request(trusted, false, TrustedProxies.FOR, sent);
-        final String caller = passedOn.substring(passedOn.lastIndexOf(' ') + 1);
         assertEquals(
-                List.of(passedOn, caller, caller.equals("127.0.0.1")),
-                List.of(request.forwardedFor(), request.sourceIp(), request.isFromLoopback()));
+                List.of(caller, caller.equals("127.0.0.1")),
+                List.of(request.sourceIp(), request.isFromLoopback()));
     }
 
     @ParameterizedTest
     @CsvSource({
-        "'',false,https,true,false",
-        "10.0.0.1,false,https,false,false",
-        "127.0.0.1,false,HTTPS,true,true",
-        "127.0.0.1,true,https;http,false,false",
-        "127.0.0.1,true,,true,true"
+        "'',false,https,false",
+        "10.0.0.1,false,https,false",
+        "127.0.0.1,false,HTTPS,true",
+        "127.0.0.1,true,https;http,false",
+        "127.0.0.1,true,,true"
     })
-    void shouldTakeTheSchemeOnlyFromATrustedProxyOnceOneIsListed(
-            final String trusted,
-            final boolean hasTls,
-            final String sent,
-            final boolean inLinks,
-            final boolean inLog) {
-        final Request request = request(trusted, hasTls, TrustedProxies.PROTO, sent);
-        assertEquals(List.of(inLinks, inLog), List.of(request.isSecure(), request.callerHasTls()));
+    void shouldTakeTheSchemeOnlyFromATrustedProxy(
+            final String trusted, final boolean hasTls, final String sent, final boolean isSecure) {
+        assertEquals(isSecure, request(trusted, hasTls, TrustedProxies.PROTO, sent).isSecure());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'',X-Forwarded-Host,false",
+        "'',x_forwarded_ssl,false",
+        "10.0.0.1,Forwarded,false",
+        "'',X-Real-IP,false",
+        "'',X-Forward,true",
+        "127.0.0.1,X-Forwarded-Host,true"
+    })
+    void shouldKeepTheHeadersOfAProxyOnlyFromATrustedOne(
+            final String trusted, final String name, final boolean isKept) {
+        final Request request = request(trusted, false, name, "a;b");
+        request.dropUntrustedHeaders();
+        assertEquals(isKept, request.headers().contains(name));
     }
 
     @ParameterizedTest
