@@ -164,7 +164,7 @@ public final class AccessKeysCommand {
     @Command(
             name = "revoke",
             description =
-                    "Revokes an access key and its console links, and names the front ends that have not confirmed.")
+                    "Revokes an access key and its console links, and fails if a front end may still accept it.")
     static final class RevokeCommand extends SharedAccessCommand {
         @Parameters(index = "0", paramLabel = "ID", description = "ID of the access key.")
         private String id;
@@ -172,10 +172,14 @@ public final class AccessKeysCommand {
         @Override
         void handle() throws IOException {
             nameCell(connection.name());
+            final boolean isImported =
+                    AccessCatalog.find(catalog.read().access(), id)
+                            .filter(SharedKey::imported)
+                            .isPresent();
             final long revision = catalog.revoke(id);
             out.println("revoked access key " + id);
             report.put("id", id);
-            confirm(revision);
+            confirmRevocation(revision, isImported, "berth access-keys list");
         }
     }
 

@@ -95,7 +95,7 @@ public final class DomainsCommand {
             nameCell(connection.name());
             final long revision = catalog.remove(host);
             out.println(host + " is no longer assigned");
-            confirm(revision);
+            confirmRevocation(revision, false, "berth domains list");
         }
     }
 }

@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -45,6 +46,9 @@ abstract class SharedAccessCommand extends ReportingCommand {
     AccessCatalog catalog;
     AccessClient client;
     private TenantDocuments documents;
+
+    /** The reasons for which front ends lack the change, by their names. */
+    private final Map<String, String> unconfirmed = new LinkedHashMap<>();
 
     /** The command's JSON report. */
     final Map<String, Object> report = new LinkedHashMap<>();
@@ -100,7 +104,47 @@ abstract class SharedAccessCommand extends ReportingCommand {
      * them all.
      */
     final List<FrontEndState> confirm(final long revision) {
-        final Map<String, String> unconfirmed = new LinkedHashMap<>();
+        final List<FrontEndState> all = await(revision);
+        unconfirmed.forEach(this::warnOf);
+        return all;
+    }
+
+    private void warnOf(final String frontEnd, final String why) {
+        output.warn("not confirmed by " + frontEnd + ": " + why);
+    }
+
+    /**
+     * Like {@link #confirm}, but fails while a front end may still grant what this revision
+     * revokes.
+     *
+     * @param mayBeInFiles whether a front end that uses only its own files may grant it.
+     * @param list the command that shows when they have confirmed.
+     */
+    final void confirmRevocation(
+            final long revision, final boolean mayBeInFiles, final String list) {
+        final List<FrontEndState> all = await(revision);
+        final Map<String, String> doubtful = new LinkedHashMap<>(unconfirmed);
+        for (final FrontEndState one : all) {
+            final boolean isUnaffected =
+                    one.connected() && !one.last().usesAccess() && !mayBeInFiles;
+            if ((one.revision() >= revision || isUnaffected)
+                    && doubtful.remove(one.toString()) != null) {
+                warnOf(one.toString(), one.whyNotAt(revision));
+            }
+        }
+        if (!doubtful.isEmpty()) {
+            writeJson(report);
+            throw new Failure(
+                    "the change is stored, but not confirmed by %s; '%s' names the front ends that still lack it"
+                            .formatted(
+                                    doubtful.entrySet().stream()
+                                            .map(one -> one.getKey() + " (" + one.getValue() + ')')
+                                            .collect(Collectors.joining(", ")),
+                                    list));
+        }
+    }
+
+    private List<FrontEndState> await(final long revision) {
         final List<String> confirmed = new ArrayList<>();
         List<FrontEndState> all = List.of();
         try {
@@ -130,7 +174,6 @@ abstract class SharedAccessCommand extends ReportingCommand {
         if (!confirmed.isEmpty()) {
             output.tell("confirmed by " + String.join(", ", confirmed));
         }
-        unconfirmed.forEach((name, why) -> output.warn("not confirmed by " + name + ": " + why));
         report.put("confirmed", confirmed);
         report.put("unconfirmed", unconfirmed);
         return all;

@@ -145,11 +145,15 @@ class ClusterAccessTest {
         local.node(leader).signal(Signal.KILL);
         local.awaitLeader(Harness.LIMIT, node -> node != leader);
 
-        final Output revoked = berth.expect(0, "access-keys revoke OLD --wait 500ms");
+        final Output revoked = berth.expect(1, "access-keys revoke OLD --wait 500ms");
 
         assertTrue(
-                revoked.err().contains("not confirmed by front-end-down: it is down"),
+                revoked.err().contains("not confirmed by front-end-down (it is down"),
                 revoked::toString);
+        berth.ok("domains assign gone.example.com default --wait 0s");
+        assertHas(
+                berth.expect(1, "domains remove gone.example.com --wait 0s").err(),
+                "front-end-down (it is down");
         berth.ok("keys withdraw front-end-down");
         assertEquals("{}", json("access-keys list").get("unconfirmed").toString());
         assertHas(berth.expect(0, "access-keys import " + file).err(), "stays revoked");
