@@ -4,6 +4,7 @@ import io.berth.placement.message.ClientRequests;
 import io.berth.placement.message.DocumentMessages;
 import io.berth.placement.message.IngressMessage;
 import io.berth.placement.message.OperatorRequests;
+import io.berth.placement.message.ServerRequests;
 import io.berth.placement.message.VersionMessages;
 import io.berth.placement.message.WorkerRequests;
 import java.lang.reflect.Field;
@@ -69,6 +70,7 @@ public final class Messages {
                         WorkerRequests.class,
                         OperatorRequests.class,
                         DocumentMessages.class,
+                        ServerRequests.class,
                         VersionMessages.class)
                 .flatMap(holder -> Arrays.stream(holder.getClasses()))
                 .filter(type -> name(type).equalsIgnoreCase(name))

@@ -32,11 +32,14 @@ final class ReleaseRecorder implements Tampering {
     /** These run with an outage policy, standing bookings and workers that fall silent together. */
     private static final long[] OUTAGE_SEEDS = {10, 2_185};
 
+    /** These have servers, sticky keys and tenant IDs. */
+    private static final long[] ROUTING_SEEDS = {2, 9, 2_059};
+
     private static final long MICRO_VM_SEED = 13;
     private static final long OPERATOR_SESSION = 9_999;
 
     /** More entries would exceed the size limit for tracked files. */
-    private static final int ENTRIES = 1_800;
+    private static final int ENTRIES = 1_400;
 
     private static final int DIGESTS_EVERY = 200;
 
@@ -66,6 +69,10 @@ final class ReleaseRecorder implements Tampering {
             for (final long seed : OUTAGE_SEEDS) {
                 new ReleaseRecorder(out)
                         .record(SimulationSettings.withSeed(seed).withOutages(true));
+            }
+            for (final long seed : ROUTING_SEEDS) {
+                new ReleaseRecorder(out)
+                        .record(SimulationSettings.withSeed(seed).withRouting(true));
             }
             new ReleaseRecorder(out).record(SimulationSettings.withSeed(MICRO_VM_SEED));
         }

@@ -38,6 +38,8 @@ import org.tukaani.xz.XZInputStream;
  *       metrics.txt}, {@code commands.txt} and {@code settings.txt}. Version 0.1 has only the jars
  *       and {@code api.txt}. Since 0.4, the cluster requires TLS and has a master key, a secret and
  *       an image. Its folder {@code issued} has the access keys and the token that it has printed.
+ *       Since 0.5, it has a drained server, a stored jar, a function that isolates tenants and a
+ *       public URL.
  * </ul>
  *
  * <p>To add a release:
@@ -94,6 +96,11 @@ record Released(String name, String commit, int level) {
     /** Returns whether the release has a master key, TLS, secrets, tokens and images. */
     boolean hasMasterKey() {
         return level >= 4;
+    }
+
+    /** Returns whether the release has attached servers, stored jars and tenant IDs. */
+    boolean hasServers() {
+        return level >= 5;
     }
 
     /** Has the nodes of a cluster run this release, until {@link ReleasedProcess#update}. */

@@ -3,11 +3,13 @@ package io.berth.system;
 import static io.berth.system.TestCluster.eventually;
 import static io.berth.testing.Berth.BERTH;
 import static io.berth.testing.Texts.assertFinds;
+import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
 import io.berth.client.BerthClient;
 import io.berth.client.FunctionInfo;
 import io.berth.client.InvocationResult;
@@ -36,6 +38,7 @@ import io.berth.transport.FreePorts;
 import io.berth.wire.AccessList;
 import io.berth.wire.Route;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -224,6 +227,9 @@ class ReleasedClusterTest {
         if (release.hasMasterKey()) {
             assertAdditionsOfLevel4AreKept(cluster);
         }
+        if (release.hasServers()) {
+            assertAdditionsOfLevel5AreKept(cluster);
+        }
         if (release.hasEventStore()) {
             assertDocumentsAreKept(cluster);
         }
@@ -289,6 +295,39 @@ class ReleasedClusterTest {
                 Http.exchangeWithHost(port, "manual.web.localhost", "GET /private", ""),
                 "(?si)\\AHTTP/1.1 401.*www-authenticate: Bearer");
         assertImageIsKept(cluster);
+    }
+
+    private static void assertAdditionsOfLevel5AreKept(final LocalCluster cluster)
+            throws IOException {
+        final Path home = cluster.directory();
+        assertHas(BERTH.ok("invoke web/jar {} --dir", home), "from the jar");
+        assertHas(BERTH.ok("invoke web/report {} --tenant-id blue --dir", home), "second blue");
+        assertHas(BERTH.ok("schedules list --dir", home), "warm");
+        final String url = BERTH.run("functions url greeter --dir", home).exits(0).out().strip();
+        final int port = URI.create(cluster.frontEnds().url(0)).getPort();
+        assertFinds(
+                Http.sendToHost(port, "127.0.0.1", "GET " + URI.create(url).getPath(), ""),
+                "(?s)\\A200 .* hello");
+
+        assertFinds(BERTH.ok("servers list --tenant web --dir", home), "model.* drained");
+        final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext(
+                "/",
+                exchange -> {
+                    exchange.sendResponseHeaders(200, 0);
+                    exchange.getResponseBody()
+                            .write(exchange.getRequestURI().getPath().getBytes(UTF_8));
+                    exchange.close();
+                });
+        server.start();
+        try {
+            final String address = "127.0.0.1:" + server.getAddress().getPort();
+            BERTH.ok("servers attach web/model", address, "--dir", home);
+            assertPage(cluster, "pool", "/passed/through", "/passed/through");
+            BERTH.ok("servers detach web/model", address, "--dir", home);
+        } finally {
+            server.stop(0);
+        }
     }
 
     /** The image is a program for x86-64. A host that cannot run it checks only its manifest. */

@@ -144,8 +144,9 @@ final class StoreRecorder {
 
     private Command ofEvents(final Target target) {
         final UUID id = new UUID(-7, random.nextInt(40));
+        final String tenantId = level < NewEvent.TENANT_ID_LEVEL ? "" : pick("", "blue");
         return pick(
-                new Command.Accept(new NewEvent(id, target, payload(), 0, "")),
+                new Command.Accept(new NewEvent(id, target, payload(), 0, "", tenantId)),
                 new Command.Accept(
                         new NewEvent(
                                 id,
@@ -160,6 +161,7 @@ final class StoreRecorder {
     }
 
     private Command ofSettings(final Target target) {
+        final boolean provisions = level >= Schedule.PROVISION_LEVEL && pick(true, false, false);
         final Schedule schedule =
                 new Schedule(
                         "default",
@@ -170,10 +172,12 @@ final class StoreRecorder {
                         5,
                         2 * EPOCH_MS,
                         pick(true, true, false),
-                        pick("", "\"<aws.scheduler.scheduled-time>\""),
+                        provisions ? "" : pick("", "\"<aws.scheduler.scheduled-time>\""),
                         pick(true, false, false),
                         "token",
-                        "{\"Description\":\"é\"}");
+                        "{\"Description\":\"é\"}",
+                        provisions,
+                        provisions ? 3 : 0);
         return pick(
                 new Command.Pause(target, pick(true, false, false)),
                 new Command.PauseStore(false),
