@@ -5,6 +5,7 @@ import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.berth.config.IngressEndpoints;
+import io.berth.config.LocalUsers;
 import io.berth.transport.DriverDirectory;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.DutyCycle;
@@ -12,6 +13,7 @@ import io.berth.transport.LinkedDriver;
 import io.berth.transport.PacedWaiter;
 import io.berth.transport.ParkingWaiter;
 import io.berth.transport.SocketWaiter;
+import io.berth.transport.SourceFilter;
 import io.berth.transport.Waiter;
 import io.berth.transport.WaitingIdleStrategy;
 import io.berth.transport.WakingIdleStrategy;
@@ -312,7 +314,8 @@ public final class ClientDriver implements AutoCloseable {
             sockets.corkRules(channel -> new AckCorkRule());
         }
         final boolean hasNames = !IngressEndpoints.areLiterals(ingressEndpoints);
-        final MediaDriver.Context context = DriverSetup.newContext(sockets);
+        final MediaDriver.Context context =
+                DriverSetup.newContext(sockets, SourceFilter.NONE, usersFor(ingressEndpoints));
         // Each check for changed addresses allocates, and a literal never changes.
         return context.reResolutionCheckIntervalNs(
                         hasNames ? context.reResolutionCheckIntervalNs() : 0)
@@ -328,6 +331,15 @@ public final class ClientDriver implements AutoCloseable {
                                 TimeUnit.SECONDS.toNanos(5)))
                 .timerIntervalNs(TimeUnit.MILLISECONDS.toNanos(500))
                 .errorHandler(errorHandler);
+    }
+
+    /** Another user must not pose as the user's own local cluster, which would get it payloads. */
+    private static LocalUsers usersFor(final String ingressEndpoints) {
+        return LocalUsers.OF_PROCESS.isRestricted()
+                        || !LocalUsers.canBeChecked()
+                        || KeyFinder.firstOwnKey(KeyFinder.localLinks(ingressEndpoints)) == null
+                ? LocalUsers.OF_PROCESS
+                : LocalUsers.parse("");
     }
 
     private static IdleStrategy newIdleStrategy() {

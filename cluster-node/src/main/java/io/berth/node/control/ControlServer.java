@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.berth.cluster.ServiceWindow;
 import io.berth.code.FileTrees;
 import io.berth.concurrent.BackgroundThread;
+import io.berth.config.LocalUsers;
 import io.berth.control.ControlRoute;
 import io.berth.control.EventStoreAddress;
 import io.berth.control.Fields;
@@ -125,6 +126,9 @@ public final class ControlServer implements AutoCloseable {
             certificate = new CertificateKeeper(source.first(), source, log);
             return new TlsServer(
                     address, settings.tls().isRequired(), certificate::current, routes, threads);
+        }
+        if (LocalUsers.OF_PROCESS.isRestricted()) {
+            return new TlsServer(address, false, () -> null, routes, threads);
         }
         final HttpServer plain = HttpServers.bind(address);
         HttpServers.serve(plain, routes);

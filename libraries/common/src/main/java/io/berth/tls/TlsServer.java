@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.berth.concurrent.BackgroundThread;
+import io.berth.config.LocalUsers;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
@@ -26,7 +27,9 @@ import org.agrona.CloseHelper;
 
 /**
  * Serves a control port with TLS, on one thread for each connection. The JDK's HTTPS server cannot
- * share its port with clear text, and asks DNS for the name of each client.
+ * share its port with clear text, and asks DNS for the name of each client. A local cluster uses
+ * this server without TLS too, because the JDK's cannot check each connection's {@link LocalUsers
+ * user}.
  */
 public final class TlsServer implements AutoCloseable {
     /** The HTTP status with which a server that requires TLS refuses clear text. */
@@ -113,8 +116,10 @@ public final class TlsServer implements AutoCloseable {
             plain.setTcpNoDelay(true);
             final PushbackInputStream start = new PushbackInputStream(plain.getInputStream());
             final int first = start.read();
-            if (first == HANDSHAKE_RECORD && certificate.get() == null) {
-                refuseHandshake(plain);
+            if (first >= 0 && !LocalUsers.OF_PROCESS.admits(plain)) {
+                refuseStranger(plain);
+            } else if (first == HANDSHAKE_RECORD && certificate.get() == null) {
+                closeGently(plain);
             } else if (first == HANDSHAKE_RECORD) {
                 final IssuedCertificate shown = certificate.get();
                 final SSLSocket secure =
@@ -142,9 +147,19 @@ public final class TlsServer implements AutoCloseable {
     /**
      * Closing with unread bytes would reset the connection, which a client takes for another fault.
      */
-    private static void refuseHandshake(final Socket plain) throws IOException {
+    private static void closeGently(final Socket plain) throws IOException {
         plain.shutdownOutput();
         plain.getInputStream().transferTo(OutputStream.nullOutputStream());
+    }
+
+    private static void refuseStranger(final Socket plain) throws IOException {
+        final String reason = "error=" + LocalUsers.REFUSAL + '\n';
+        plain.getOutputStream()
+                .write(
+                        "HTTP/1.1 403 Forbidden\r\nContent-Length: %s\r\nConnection: close\r\n\r\n%s"
+                                .formatted(reason.length(), reason)
+                                .getBytes(UTF_8));
+        closeGently(plain);
     }
 
     /** {@code shown} is null for clear text. */

@@ -3,6 +3,7 @@ package io.berth.metrics;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.berth.concurrent.BackgroundThread;
+import io.berth.config.LocalUsers;
 import io.berth.tls.CertificateKeeper;
 import io.berth.tls.IssuedCertificate;
 import io.berth.tls.TlsServer;
@@ -54,7 +55,8 @@ public final class MetricsServer implements AutoCloseable {
         final InetSocketAddress address =
                 new InetSocketAddress(
                         settings.address().getHostString(), settings.address().getPort());
-        if (settings.tls() == TlsSettings.Mode.OFF) {
+        final boolean hasTls = settings.tls() != TlsSettings.Mode.OFF;
+        if (!hasTls && !LocalUsers.OF_PROCESS.isRestricted()) {
             final HttpServer plain = HttpServers.bind(address);
             plain.setExecutor(threads);
             HttpServers.serve(plain, this::answer);
@@ -66,7 +68,7 @@ public final class MetricsServer implements AutoCloseable {
                     new TlsServer(address, false, this::certificate, this::answer, threads);
             server = shared;
             port = shared.port();
-            keeper = new CertificateKeeper("its metrics", null, certificates, log);
+            keeper = hasTls ? new CertificateKeeper("its metrics", null, certificates, log) : null;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.berth.isolation;
 
+import io.berth.config.LocalUsers;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.Epoll;
@@ -25,11 +26,20 @@ record HostNetwork(EventLoop loop) implements Network {
                                                 Epoll.isAvailable()
                                                         ? new EpollServerSocketChannel()
                                                         : new NioServerSocketChannel(),
-                                        connections)
+                                        channel -> admit(channel, connections))
                                 .bind(LOOPBACK, 0));
         final int port = ((InetSocketAddress) listener.localAddress()).getPort();
         return new Port(
                 List.of(), "", LOOPBACK + ":" + port, listener::isOpen, listener::close, null, "");
+    }
+
+    /** Whoever reaches a guest's port gets its events. */
+    private static void admit(final Channel channel, final Consumer<Channel> connections) {
+        if (LocalUsers.OF_PROCESS.admits(channel.localAddress(), channel.remoteAddress()).join()) {
+            connections.accept(channel);
+        } else {
+            channel.close();
+        }
     }
 
     @Override

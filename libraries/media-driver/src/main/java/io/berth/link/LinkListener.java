@@ -1,5 +1,6 @@
 package io.berth.link;
 
+import io.berth.config.LocalUsers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -79,8 +80,13 @@ public final class LinkListener implements AutoCloseable {
     private void accept(final Handshakes thread) {
         try {
             final SocketChannel accepted = socket.accept();
-            if (accepted != null) {
+            if (accepted == null) {
+                return;
+            }
+            if (LocalUsers.OF_PROCESS.admits(accepted.socket())) {
                 begin(accepted, thread);
+            } else {
+                accepted.close();
             }
         } catch (final IOException noDescriptor) {
             LockSupport.parkNanos(SHORTAGE_PAUSE_NS);

@@ -18,6 +18,7 @@ import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.berth.config.LocalUsers;
 import io.berth.link.DatagramLinks;
 import io.berth.link.LinkedPort;
 import java.net.InetAddress;
@@ -56,6 +57,9 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
     /** With links, the port of each transport by its index. */
     private final Int2ObjectHashMap<LinkedPort> ports = new Int2ObjectHashMap<>();
 
+    /** Null unless the process belongs to a local cluster. */
+    private final SenderCheck senders;
+
     private long pinholesNs;
     private WatchedSocket socket;
     private DatagramReceiver receiver;
@@ -67,6 +71,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
     /**
      * @param waiter watches this endpoint's sockets, or is null if the driver polls.
      * @param sources accepts the allowed source addresses.
+     * @param users those who may open a stream.
      */
     DrainingReceiveEndpoint(
             final UdpChannel udpChannel,
@@ -75,10 +80,12 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             final MediaDriver.Context context,
             final SocketWaiter waiter,
             final Predicate<InetAddress> sources,
+            final LocalUsers users,
             final Pinholes pinholes) {
         super(udpChannel, dispatcher, statusIndicator, context);
         this.waiter = waiter;
         this.sources = sources;
+        senders = users.isRestricted() ? new SenderCheck(users::receivesAt, new Guarded()) : null;
         links = waiter == null ? null : waiter.links();
         this.pinholes =
                 udpChannel.hasExplicitEndpoint() && udpChannel.remoteData().getPort() == 0
@@ -157,7 +164,33 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
     private boolean admitsUdp(
             final UnsafeBuffer buffer, final InetSocketAddress source, final int index) {
         return (links == null || ports.get(index).admitsUdp(buffer.byteBuffer(), source))
-                && sources.test(source.getAddress());
+                && sources.test(source.getAddress())
+                && (senders == null || senders.passes(buffer, source, index));
+    }
+
+    private final class Guarded implements SenderCheck.Endpoint {
+        @Override
+        public void challenge(final SenderCheck.Opening opening, final long number) {
+            sendRttMeasurement(
+                    opening.transportIndex(),
+                    opening.source(),
+                    opening.frame().sessionId(),
+                    opening.frame().streamId(),
+                    number,
+                    0,
+                    true);
+        }
+
+        @Override
+        public void open(final SenderCheck.Opening opening) {
+            tellOfStream(opening.frame());
+            DrainingReceiveEndpoint.super.onSetupMessage(
+                    opening.frame(),
+                    opening.frame(),
+                    SetupFlyweight.HEADER_LENGTH,
+                    opening.source(),
+                    opening.transportIndex());
+        }
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.aeron.CommonContext;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.FeedbackDelayGenerator;
 import io.aeron.driver.MediaDriver;
+import io.berth.config.LocalUsers;
 import io.berth.link.DatagramLinks;
 import java.io.IOException;
 import java.net.SocketOption;
@@ -98,6 +99,14 @@ public final class DriverSetup {
     /** Like {@link #newContext(SocketWaiter)}, and filters datagrams by source address. */
     public static MediaDriver.Context newContext(
             final SocketWaiter waiter, final SourceFilter sources) {
+        return newContext(waiter, sources, LocalUsers.OF_PROCESS);
+    }
+
+    /**
+     * Like {@link #newContext(SocketWaiter, SourceFilter)}, with the users who may open streams.
+     */
+    public static MediaDriver.Context newContext(
+            final SocketWaiter waiter, final SourceFilter sources, final LocalUsers users) {
         askForAllSocketsAtOnce();
         final MediaDriver.Context driver =
                 new MediaDriver.Context().epochClock(ProcessClock.INSTANCE);
@@ -128,6 +137,7 @@ public final class DriverSetup {
                                     context,
                                     waiter,
                                     sources.of(channel),
+                                    users,
                                     pinholes));
         } else if (waiter != null) {
             waiter.blind();

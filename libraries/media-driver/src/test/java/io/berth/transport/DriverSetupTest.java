@@ -13,6 +13,7 @@ import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.berth.config.LocalUsers;
 import io.berth.testing.Eventually;
 import java.net.StandardSocketOptions;
 import java.time.Duration;
@@ -38,6 +39,7 @@ class DriverSetupTest {
     private static final long TIME_OF_LOSS_NS = 10 * DriverSetup.NAK_RETRY_NS;
 
     private boolean losesNext;
+    private LocalUsers users = LocalUsers.ANY;
     private final SocketWaiter waiter = SocketWaiter.open();
     private final Peer sender = new Peer();
     private final Peer receiver = new Peer();
@@ -67,6 +69,13 @@ class DriverSetupTest {
         publications.add(sender.aeron.addPublication(channel, STREAM));
         awaitConnections();
         assertReceivedInOneCycle();
+    }
+
+    @Test
+    void shouldOpenTheStreamsOfALocalClustersOwner() {
+        users = LocalUsers.parse("");
+        shouldReceiveAllThatWaitsAtADestinationInOneCycle();
+        connect(1);
     }
 
     @Test
@@ -256,7 +265,7 @@ class DriverSetupTest {
                 final DataPacketDispatcher dispatcher,
                 final AtomicCounter status,
                 final MediaDriver.Context context) {
-            super(channel, dispatcher, status, context, waiter, source -> true, null);
+            super(channel, dispatcher, status, context, waiter, source -> true, users, null);
         }
 
         @Override

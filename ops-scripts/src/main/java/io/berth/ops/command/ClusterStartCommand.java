@@ -15,6 +15,7 @@ import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.doctor.EventStoreChecks;
 import io.berth.ops.doctor.Finding;
 import io.berth.ops.doctor.Level;
+import io.berth.ops.local.AllowedUsers;
 import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
@@ -174,6 +175,15 @@ public final class ClusterStartCommand extends ReportingCommand {
     private boolean requireKeys;
 
     @Option(
+            names = "--allow-user",
+            split = ",",
+            paramLabel = "USER",
+            description =
+                    "Another user of this machine who may reach the cluster, by name or ID, or 'all' or 'none'; repeatable. Unless keys are"
+                            + " required, that user can run code as you (default: as at the last start, otherwise none).")
+    private List<String> allowedUsers;
+
+    @Option(
             names = "--supervise",
             description = {
                 "Stay in the foreground and restart nodes and workers that exit unexpectedly. Ctrl-C stops the cluster. "
@@ -321,6 +331,7 @@ public final class ClusterStartCommand extends ReportingCommand {
                 context::separate);
         configureFrontEnd(context);
         ifGiven(startTimeout, timeout -> setStartTimeout(context, timeout));
+        ifGiven(allowedUsers, users -> context.allowedUsers(AllowedUsers.of(users)));
         ifGiven(nodes, context::nodes);
         ifGiven(workers, context::workers);
         chooseEventMembers(context);

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param nodePorts each node's ports for clients, members, log, transfer and archive.
  * @param workerPorts the lower of each worker's two ports.
  * @param eventPorts the five ports of each event store member. Member N is on the host of node N.
+ * @param allowedUsers the {@link AllowedUsers}.
  */
 public record ClusterDescription(
         String id,
@@ -37,7 +38,8 @@ public record ClusterDescription(
         List<Integer> workerPorts,
         List<String> nodeHosts,
         List<String> workerHosts,
-        List<List<Integer>> eventPorts) {
+        List<List<Integer>> eventPorts,
+        String allowedUsers) {
     private static final String FILE = "cluster.properties";
     private static final int PORTS_PER_NODE = 5;
 
@@ -68,13 +70,14 @@ public record ClusterDescription(
                         workerPorts,
                         nodeHosts,
                         workerHosts,
-                        List.of())
+                        List.of(),
+                        context.allowedUsers())
                 .withEventMembers(context.eventMembers());
     }
 
     /** Returns a copy that uses different Aeron directories. */
     ClusterDescription withId(final String newId) {
-        return with(newId, profile, failoverProfile);
+        return with(newId, profile, failoverProfile, allowedUsers);
     }
 
     /** Returns this cluster with its last nodes removed, or with nodes added on free ports. */
@@ -92,7 +95,8 @@ public record ClusterDescription(
                 workerPorts,
                 hosts,
                 workerHosts,
-                eventPorts);
+                eventPorts,
+                allowedUsers);
     }
 
     /** Like {@link #withNodes}, for the event store. */
@@ -106,7 +110,8 @@ public record ClusterDescription(
                 workerPorts,
                 nodeHosts,
                 workerHosts,
-                resized(eventPorts, count));
+                resized(eventPorts, count),
+                allowedUsers);
     }
 
     private List<List<Integer>> resized(final List<List<Integer>> group, final int count) {
@@ -133,14 +138,17 @@ public record ClusterDescription(
         return IntStream.range(first, first + count).boxed().toList();
     }
 
-    /** Returns a copy with the context's profiles and event store. */
+    /** Returns a copy with the context's profiles, users and event store. */
     ClusterDescription with(final LocalClusterContext context) {
-        return with(id, context.profile(), context.failoverProfile())
+        return with(id, context.profile(), context.failoverProfile(), context.allowedUsers())
                 .withEventMembers(context.eventMembers());
     }
 
     private ClusterDescription with(
-            final String newId, final String newProfile, final String newFailoverProfile) {
+            final String newId,
+            final String newProfile,
+            final String newFailoverProfile,
+            final String newUsers) {
         return new ClusterDescription(
                 newId,
                 sharedMemory,
@@ -150,7 +158,8 @@ public record ClusterDescription(
                 workerPorts,
                 nodeHosts,
                 workerHosts,
-                eventPorts);
+                eventPorts,
+                newUsers);
     }
 
     /** Throws if one of these names exists, because deleting the cluster would delete it too. */
@@ -185,7 +194,8 @@ public record ClusterDescription(
                     workerPorts,
                     hosts(properties, "node.hosts", nodePorts.size()),
                     hosts(properties, "worker.hosts", workerPorts.size()),
-                    group(properties, "event.ports"));
+                    group(properties, "event.ports"),
+                    AllowedUsers.checked(properties.getProperty("allowed.users", "")));
         } catch (final IOException ex) {
             throw new UserError(
                     "no local cluster in " + directory + " (no " + FILE + " there)", ex);
@@ -208,6 +218,7 @@ public record ClusterDescription(
         if (!eventPorts.isEmpty()) {
             properties.setProperty("event.ports", joinGroup(eventPorts));
         }
+        properties.setProperty("allowed.users", allowedUsers);
         properties.setProperty("worker.ports", join(workerPorts));
         properties.setProperty("node.hosts", String.join(",", nodeHosts));
         properties.setProperty("worker.hosts", String.join(",", workerHosts));

@@ -2,6 +2,7 @@ package io.berth.ops.local;
 
 import io.berth.client.ClusterHandle;
 import io.berth.concurrent.Await;
+import io.berth.config.LocalUsers;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
@@ -154,11 +155,15 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
                             + directory
                             + "; 'berth cluster stop' stops it");
         }
-        if (running > 0 && !settings.changes().isEmpty()) {
+        final List<String> changes = settings.changes();
+        if (!description.allowedUsers().equals(stored.allowedUsers())) {
+            changes.add("allowed.users=" + description.allowedUsers());
+        }
+        if (running > 0 && !changes.isEmpty()) {
             throw new UserError(
                     ("part of the cluster in %s is running with different settings: %s; omit that option,"
                                     + " or run 'berth cluster stop' first")
-                            .formatted(directory, String.join(", ", settings.changes())));
+                            .formatted(directory, String.join(", ", changes)));
         }
         for (int node = 0; node < cluster.nodes.size(); node++) {
             if (!cluster.node(node).isRunning()) {
@@ -167,7 +172,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         }
         cluster.events().checkLayout();
         cluster.frontEnds.layOut();
-        cluster.changes = settings.changes();
+        cluster.changes = changes;
         settings.write();
         description.write(directory);
         return ClusterPrivacy.protect(cluster);
@@ -226,6 +231,8 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
                     final boolean isRelay = LocalRelay.isIn(home);
                     final List<String> options = new ArrayList<>(jvmOptions);
                     options.addAll(isRelay ? JavaCommand.OF_RELAY : List.of());
+                    // Unlike a setting, this is ignored by an earlier release after a rollback.
+                    options.add("-D" + LocalUsers.PROPERTY + '=' + description.allowedUsers());
                     options.addAll(more);
                     options.add(JavaCommand.gcLogOption(LocalProcess.gcLogIn(home)));
                     final List<String> words = new ArrayList<>(places.launcher(name));

@@ -1,5 +1,6 @@
 package io.berth.ops.local;
 
+import io.berth.config.LocalUsers;
 import io.berth.config.RelaySetting;
 import io.berth.errors.UserError;
 import io.berth.front.BerthFrontEnd;
@@ -28,6 +29,7 @@ public final class LocalClusterContext {
     private static final String NODES = "nodes";
     private static final String WORKERS = "workers";
     private static final String EVENT_MEMBERS = "event members";
+    private static final String USERS = "users";
     private static final String COMPILERS = "-XX:TieredStopAtLevel=";
 
     /** System tests set this property, because their clusters end before C2 would pay. */
@@ -91,6 +93,7 @@ public final class LocalClusterContext {
     private int frontEnds;
     private boolean isSeparate = true;
     private int httpPort;
+    private String allowedUsers = "";
     private ProcessPlaces places = ProcessPlaces.LOOPBACK;
 
     /** Sets whether workers and this process's clients record a history (default: false). */
@@ -158,6 +161,18 @@ public final class LocalClusterContext {
 
     public ProcessPlaces places() {
         return places;
+    }
+
+    /** Sets the {@link AllowedUsers} (default: those of an existing cluster, otherwise none). */
+    public LocalClusterContext allowedUsers(final String users) {
+        allowedUsers = users;
+        given.add(USERS);
+        return this;
+    }
+
+    /** The kernel names no user for a peer in another network namespace. */
+    String allowedUsers() {
+        return places == ProcessPlaces.LOOPBACK ? allowedUsers : LocalUsers.ALL;
     }
 
     /** Sets the nodes' threading profile: dev (default) or low-latency. */
@@ -408,6 +423,7 @@ public final class LocalClusterContext {
                 given.contains(LocalSettings.FAILOVER_PROFILE)
                         ? failoverProfile
                         : stored.failoverProfile();
+        allowedUsers = given.contains(USERS) ? allowedUsers : stored.allowedUsers();
         records |= LocalSettings.records(directory);
     }
 
@@ -444,6 +460,7 @@ public final class LocalClusterContext {
                             LabelText.isValid(labels),
                             "labels '" + labels + "' are not " + LabelText.RULE);
                 });
+        AllowedUsers.requireEnforceable(allowedUsers());
         fitJvmsToMachine();
         try {
             if (directory == null) {

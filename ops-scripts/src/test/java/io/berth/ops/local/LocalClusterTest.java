@@ -51,6 +51,21 @@ class LocalClusterTest {
     }
 
     @Test
+    void shouldServeNoOtherUserUntilToldAndThenRememberIt() {
+        LocalCluster.create(context());
+        assertEquals("", ClusterDescription.read(directory).allowedUsers());
+
+        LocalCluster.create(context().allowedUsers(AllowedUsers.of(List.of(" 1001", "root"))));
+        LocalCluster.create(context());
+        assertEquals("0,1001", ClusterDescription.read(directory).allowedUsers());
+
+        LocalCluster.create(context().allowedUsers(AllowedUsers.of(List.of("none"))));
+        assertEquals("", ClusterDescription.read(directory).allowedUsers());
+        assertThrows(UserError.class, () -> AllowedUsers.of(List.of("no-such-user")));
+        assertThrows(UserError.class, () -> AllowedUsers.of(List.of("all", "root")));
+    }
+
+    @Test
     void shouldFindAClusterAgainThatWasLaidOutBefore() {
         final LocalCluster created = LocalCluster.create(context());
 

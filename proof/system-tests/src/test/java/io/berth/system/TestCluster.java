@@ -15,6 +15,7 @@ import io.berth.client.InvocationFuture;
 import io.berth.client.InvokeClientContext;
 import io.berth.client.InvokeOptions;
 import io.berth.concurrent.Await;
+import io.berth.config.LocalUsers;
 import io.berth.events.EventClient;
 import io.berth.front.access.AccessKey;
 import io.berth.json.Json;
@@ -81,9 +82,14 @@ public final class TestCluster extends Harness {
         super(step -> {}, running);
     }
 
+    /** Like an installed cluster, these do not check the users of their peers. */
+    private static LocalClusterContext oneWorker() {
+        return new LocalClusterContext().allowedUsers(LocalUsers.ALL).workers(1);
+    }
+
     /** Describes the usual cluster: one node, which holds no elections, and one worker. */
     public static LocalClusterContext oneNode() {
-        return new LocalClusterContext().nodes(1).workers(1);
+        return oneWorker().nodes(1);
     }
 
     /** Describes three nodes that keep their leader on a busy host, and one worker. */
@@ -93,7 +99,7 @@ public final class TestCluster extends Harness {
 
     /** Describes three nodes with production's timeouts, and one worker. Such a test runs alone. */
     public static LocalClusterContext productionNodes() {
-        return new LocalClusterContext().nodes(3).workers(1);
+        return oneWorker().nodes(3);
     }
 
     /** Starts a cluster. If it has front ends, its processes get keys, which are not required. */

@@ -1,6 +1,7 @@
 package io.berth.front.http;
 
 import io.berth.concurrent.Await;
+import io.berth.config.LocalUsers;
 import io.berth.metrics.Samples;
 import io.berth.transport.EventLoops;
 import io.netty.bootstrap.ServerBootstrap;
@@ -62,6 +63,7 @@ public final class HttpServer implements AutoCloseable {
     private final RequestRouter dispatcher;
     private Function<String, CompletableFuture<SslContext>> tls;
     private ExecutorService handshakes;
+    private LocalUsers users = LocalUsers.ANY;
     private final List<Channel> listeners = new CopyOnWriteArrayList<>();
 
     /** Creates a server. {@code log} receives a message for each internal error. */
@@ -110,6 +112,11 @@ public final class HttpServer implements AutoCloseable {
     /** Believes what these proxies state about callers. Call this before {@link #listen}. */
     public void trust(final TrustedProxies proxies) {
         dispatcher.trust(proxies);
+    }
+
+    /** Serves only these users on loopback. Call this before {@link #listen}. */
+    public void serveOnly(final LocalUsers admitted) {
+        users = admitted;
     }
 
     /** Logs every response. Call this before {@link #listen}. */
@@ -173,7 +180,7 @@ public final class HttpServer implements AutoCloseable {
                                 new ChannelInitializer<>() {
                                     @Override
                                     protected void initChannel(final Channel channel) {
-                                        accept(channel, router, contexts);
+                                        admit(channel, () -> accept(channel, router, contexts));
                                     }
                                 })
                         .bind(address)
@@ -190,6 +197,27 @@ public final class HttpServer implements AutoCloseable {
 
     public void forEachLoop(final Consumer<EventLoop> consumer) {
         threads.forEach(loop -> consumer.accept((EventLoop) loop));
+    }
+
+    /** Reads nothing from a connection until its user is known. */
+    private void admit(final Channel channel, final Runnable accept) {
+        if (!users.isRestricted()) {
+            accept.run();
+            return;
+        }
+        channel.config().setAutoRead(false);
+        users.admits(channel.localAddress(), channel.remoteAddress())
+                .thenAcceptAsync(
+                        isAdmitted -> {
+                            if (!isAdmitted) {
+                                channel.pipeline().addLast(new StrangerRefusal());
+                            } else if (channel.isActive()) {
+                                accept.run();
+                                channel.pipeline().fireChannelActive();
+                            }
+                            channel.config().setAutoRead(true);
+                        },
+                        channel.eventLoop());
     }
 
     private void accept(
