@@ -53,11 +53,11 @@ public final class TenantIsolationMode {
         return function != null && isOn(catalog.files.manifestUnlessLost(function.settings()));
     }
 
-    /** Returns the warning for a function in this mode that a route calls. */
+    /** Returns the warning for a function in this mode that a route calls without an ID. */
     public static String failsRoutes(final String function) {
         return "function "
                 + function
-                + " is in tenant isolation mode, but routes send no tenant ID, so their calls fail: have them call another function that invokes it with one";
+                + " is in tenant isolation mode, but a route sends it no tenant ID, so those calls fail: map one with 'berth routes add --tenant-id', or to X-Amz-Tenant-Id in a REST API's integration";
     }
 
     /**

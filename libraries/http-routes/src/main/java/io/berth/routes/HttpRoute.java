@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
  * @param cors null if the function handles CORS itself.
  * @param isStreamed whether the function streams its response.
  * @param stickyKey where a request has its sticky key, or null if the route takes none.
+ * @param tenantId where a request has the ID for a function in tenant isolation mode, or null.
  */
 public record HttpRoute(
         String method,
@@ -23,7 +24,8 @@ public record HttpRoute(
         Authorizer authorizer,
         Cors cors,
         boolean isStreamed,
-        KeySource stickyKey) {
+        KeySource stickyKey,
+        KeySource tenantId) {
     public static final String ANY = "ANY";
 
     /** The path of the route that takes the requests which match no other. */
@@ -58,7 +60,7 @@ public record HttpRoute(
         Objects.requireNonNull(authorizer, "authorizer");
     }
 
-    /** Creates a route without a sticky key. */
+    /** Creates a route without a sticky key or a tenant ID. */
     public HttpRoute(
             final String method,
             final String path,
@@ -67,7 +69,7 @@ public record HttpRoute(
             final Authorizer authorizer,
             final Cors cors,
             final boolean isStreamed) {
-        this(method, path, function, format, authorizer, cors, isStreamed, null);
+        this(method, path, function, format, authorizer, cors, isStreamed, null, null);
     }
 
     /** Creates a public route without CORS. */
@@ -111,6 +113,13 @@ public record HttpRoute(
     /** Returns whether the route calls this function or alias, or any version of this function. */
     public boolean uses(final String name) {
         return functions().stream().anyMatch(one -> one.equals(name) || one.startsWith(name + ':'));
+    }
+
+    /** Returns whether the route calls this function, or a version of it, without a tenant ID. */
+    public boolean usesWithoutTenantId(final String name) {
+        return functions().stream()
+                .skip(tenantId == null ? 0 : 1)
+                .anyMatch(one -> one.equals(name) || one.startsWith(name + ':'));
     }
 
     /** Returns API Gateway's route key, such as {@code GET /items/{id}} or {@code $default}. */

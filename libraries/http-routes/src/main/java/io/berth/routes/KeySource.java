@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The part of a request from which a route takes the call's sticky key. */
+/** The part of a request from which a route takes the call's sticky key or tenant ID. */
 public record KeySource(Place place, String name) {
     private static final Pattern FORM =
             Pattern.compile("(?i)(header|cookie|claim) *[.:=] *([!-~]{1,128})");
@@ -22,7 +22,7 @@ public record KeySource(Place place, String name) {
         final Matcher form = FORM.matcher(text.strip());
         if (!form.matches()) {
             throw new IllegalArgumentException(
-                    "a key must be header.NAME, cookie.NAME or claim.NAME, not '" + text + "'");
+                    "a source must be header.NAME, cookie.NAME or claim.NAME, not '" + text + "'");
         }
         return new KeySource(Place.valueOf(form.group(1).toUpperCase(Locale.ROOT)), form.group(2));
     }

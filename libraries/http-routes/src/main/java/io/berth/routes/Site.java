@@ -127,7 +127,8 @@ public record Site(
                                                         one.authorizer(),
                                                         one.cors(),
                                                         one.isStreamed(),
-                                                        one.stickyKey())
+                                                        one.stickyKey(),
+                                                        one.tenantId())
                                                 : one)
                         .toList());
     }

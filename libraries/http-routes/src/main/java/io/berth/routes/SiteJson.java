@@ -18,6 +18,7 @@ public final class SiteJson {
     private static final String AUTHORIZER = "authorizer";
     private static final String CORS = "cors";
     private static final String KEY = "key";
+    private static final String TENANT_ID = "tenantId";
 
     private SiteJson() {}
 
@@ -54,6 +55,9 @@ public final class SiteJson {
             }
             if (route.stickyKey() != null) {
                 one.put(KEY, route.stickyKey().toString());
+            }
+            if (route.tenantId() != null) {
+                one.put(TENANT_ID, route.tenantId().toString());
             }
         }
         json.putArray("authorizers")
@@ -117,9 +121,8 @@ public final class SiteJson {
                                                 at(authorizers, one.path(AUTHORIZER)),
                                                 one.has(CORS) ? at(cors, one.path(CORS)) : null,
                                                 one.path("streamed").asBoolean(),
-                                                one.has(KEY)
-                                                        ? KeySource.parse(one.path(KEY).asText())
-                                                        : null))
+                                                sourceIn(one, KEY),
+                                                sourceIn(one, TENANT_ID)))
                         .toList();
         final Map<String, String> variables = new HashMap<>();
         json.path("variables").forEachEntry((name, value) -> variables.put(name, value.asText()));
@@ -138,6 +141,10 @@ public final class SiteJson {
                 ? site.withApi(ApiKind.named(json.path(API).asText()))
                         .withRegion(json.path(REGION).asText())
                 : site;
+    }
+
+    private static KeySource sourceIn(final JsonNode route, final String field) {
+        return route.has(field) ? KeySource.parse(route.path(field).asText()) : null;
     }
 
     private static <T> T at(final List<T> values, final JsonNode index) {

@@ -411,7 +411,7 @@ public final class DeployCommand extends AppCommand {
     private boolean isRouted(final String function) {
         return application.sites().stream()
                 .flatMap(site -> site.routes().stream())
-                .anyMatch(route -> route.uses(function));
+                .anyMatch(route -> route.usesWithoutTenantId(function));
     }
 
     private void deploy(final CodePacks packs, final AppCluster cluster) throws IOException {

@@ -28,6 +28,13 @@ final class RouteOptions {
     private String stickyKey;
 
     @Option(
+            names = "--tenant-id",
+            paramLabel = "SOURCE",
+            description =
+                    "Where requests have the ID for a function with --tenant-isolation: claim.NAME, from a token or an authorizer's context; or header.NAME or cookie.NAME, which the caller chooses.")
+    private String tenantId;
+
+    @Option(
             names = "--api",
             paramLabel = "KIND",
             description =
@@ -87,7 +94,8 @@ final class RouteOptions {
                     authorizer,
                     route.cors(),
                     route.isStreamed(),
-                    route.stickyKey());
+                    route.stickyKey(),
+                    route.tenantId());
         }
     }
 
@@ -112,7 +120,8 @@ final class RouteOptions {
                                         given == null ? Authorizer.PUBLIC : given,
                                         cors.cors(key.method()),
                                         isStreamed,
-                                        stickyKey == null ? null : KeySource.parse(stickyKey)));
+                                        stickyKey == null ? null : KeySource.parse(stickyKey),
+                                        tenantId == null ? null : KeySource.parse(tenantId)));
         final ApiKind kind = api == null ? null : ApiKind.named(api);
         Checks.check(kind != ApiKind.UNKNOWN, "--api must be rest or http");
         return new Wanted(route, given == null, kind, format != null);

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -112,6 +113,7 @@ public final class RoutesCommand {
                                         .forEach(
                                                 function ->
                                                         checkExists(cell, name.tenant(), function));
+                                checkTenantIsolation(cell, name.tenant(), wanted.route());
                                 final SiteEditor.Change added =
                                         editor(cell)
                                                 .add(
@@ -122,7 +124,6 @@ public final class RoutesCommand {
                                                                         name.tenant(),
                                                                         wanted.route()
                                                                                 .function())));
-                                warnOfTenantIsolation(cell, name.tenant(), wanted.route());
                                 if (added.before().routes().isEmpty() && isHostOfUrl(cell, name)) {
                                     output.tell(
                                             "warning: the site takes this host from the URL of function "
@@ -162,23 +163,29 @@ public final class RoutesCommand {
                             .hasNamedHost();
         }
 
-        private void warnOfTenantIsolation(
+        private void checkTenantIsolation(
                 final AdminSession cell, final String owner, final HttpRoute route) {
             final TenantIsolationMode mode = cell.catalog(output::warn).tenantIsolation;
+            Checks.check(
+                    route.tenantId() == null
+                            || mode.isOnFor(
+                                    new FunctionName(owner, route.function().split(":", 2)[0])),
+                    "--tenant-id needs a function that was created with --tenant-isolation");
             route.functions().stream()
                     .map(function -> function.split(":", 2)[0])
                     .distinct()
+                    .filter(route::usesWithoutTenantId)
                     .filter(function -> mode.isOnFor(new FunctionName(owner, function)))
                     .forEach(function -> output.warn(TenantIsolationMode.failsRoutes(function)));
         }
 
         private void warnOfMissingClaims(final Site added, final HttpRoute route) {
-            if (route.stickyKey() != null
-                    && route.stickyKey().place() == KeySource.Place.CLAIM
+            if (Stream.of(route.stickyKey(), route.tenantId())
+                            .anyMatch(one -> one != null && one.place() == KeySource.Place.CLAIM)
                     && added.routes().stream()
                             .anyMatch(one -> one.shape().equals(route.shape()) && one.isPublic())) {
                 output.tell(
-                        "warning: a public route has no claims, so its requests have no key; add an authorizer");
+                        "warning: a public route has no claims, so its requests have no key or tenant ID; add an authorizer");
             }
         }
 

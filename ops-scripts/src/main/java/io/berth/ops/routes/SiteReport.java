@@ -43,7 +43,10 @@ record SiteReport(String tenant, Site site, String url) {
                                         + (route.isStreamed() ? " streamed" : "")
                                         + (route.stickyKey() == null
                                                 ? ""
-                                                : ", key " + route.stickyKey()))
+                                                : ", key " + route.stickyKey())
+                                        + (route.tenantId() == null
+                                                ? ""
+                                                : ", tenant ID " + route.tenantId()))
                 .column("ACCESS", route -> PlainText.printable(route.authorizer().toString()))
                 .column(
                         "CORS ORIGINS",
@@ -77,6 +80,9 @@ record SiteReport(String tenant, Site site, String url) {
         report.put("streamed", route.isStreamed());
         if (route.stickyKey() != null) {
             report.put("key", route.stickyKey().toString());
+        }
+        if (route.tenantId() != null) {
+            report.put("tenantId", route.tenantId().toString());
         }
         return report;
     }

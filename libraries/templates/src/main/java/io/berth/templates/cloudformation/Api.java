@@ -5,6 +5,7 @@ import io.berth.routes.Authorizer;
 import io.berth.routes.Cors;
 import io.berth.routes.HostNames;
 import io.berth.routes.HttpRoute;
+import io.berth.routes.KeySource;
 import io.berth.routes.PayloadFormat;
 import io.berth.routes.Site;
 import java.util.ArrayList;
@@ -23,8 +24,13 @@ final class Api {
      * What a route calls, and how.
      *
      * @param callee null for an OpenAPI operation that leaves its integration to an event.
+     * @param tenantId null if the route sends none.
      */
-    record Backend(Callee callee, PayloadFormat format, boolean isStreamed) {
+    record Backend(Callee callee, PayloadFormat format, boolean isStreamed, KeySource tenantId) {
+        Backend(final Callee callee, final PayloadFormat format, final boolean isStreamed) {
+            this(callee, format, isStreamed, null);
+        }
+
         static Backend none(final String obstacle) {
             return new Backend(Callee.none(obstacle), PayloadFormat.V1, false);
         }
@@ -254,7 +260,9 @@ final class Api {
                 authorizer,
                 corsByPath.getOrDefault(
                         probe(resource.entry(), HttpRoute.ANY, draft.path()).shape(), cors),
-                backend.isStreamed());
+                backend.isStreamed(),
+                null,
+                backend.tenantId());
     }
 
     /**

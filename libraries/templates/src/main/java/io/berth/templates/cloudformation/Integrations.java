@@ -1,12 +1,22 @@
 package io.berth.templates.cloudformation;
 
 import io.berth.routes.Cors;
+import io.berth.routes.KeySource;
 import io.berth.routes.PayloadFormat;
+import io.berth.templates.document.Node;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reads an integration, in the spelling of REST APIs, HTTP APIs or OpenAPI. */
 final class Integrations {
+    private static final String TENANT_ID = "integration.request.header.X-Amz-Tenant-Id";
+    private static final Pattern SOURCE =
+            Pattern.compile(
+                    "(?:method\\.request\\.(header)|context\\.authorizer(?:\\.claims)?)\\.([!-~]{1,128})");
+
     private Integrations() {}
 
     static PayloadFormat formatOf(final Property version) {
@@ -43,7 +53,31 @@ final class Integrations {
                 api.isRest()
                         ? PayloadFormat.V1
                         : formatOf(integration.either("PayloadFormatVersion")),
-                isStreamed(integration));
+                isStreamed(integration),
+                api.isRest() ? tenantIdOf(integration.either("RequestParameters")) : null);
+    }
+
+    /** Leaves the parameters unused, so that they are reported, if they also map anything else. */
+    private static KeySource tenantIdOf(final Property parameters) {
+        final Node mappings = parameters.peek().node();
+        if (!mappings.isMap()) {
+            return null;
+        }
+        for (final Map.Entry<String, Node> mapping : mappings.entries().entrySet()) {
+            if (mapping.getKey().equalsIgnoreCase(TENANT_ID)) {
+                final Matcher source = SOURCE.matcher(mapping.getValue().text("").strip());
+                if (!source.matches()) {
+                    return null;
+                }
+                if (mappings.entries().size() == 1) {
+                    parameters.use();
+                }
+                return new KeySource(
+                        source.group(1) == null ? KeySource.Place.CLAIM : KeySource.Place.HEADER,
+                        source.group(2));
+            }
+        }
+        return null;
     }
 
     /** Returns the CORS settings of a mock integration that answers preflight requests, or null. */

@@ -290,6 +290,24 @@ class TenantIsolationModeTest {
     }
 
     @Test
+    void shouldCallThroughARouteInASandboxOfTheRequestsId() {
+        create("routed");
+        final Output added =
+                berth.expect(0, "routes add routed GET /{any} routed --tenant-id cookie.org");
+        assertFalse(added.err().contains("tenant ID"), added::err);
+        berth.ok("routes add routed GET /{any} routed --tenant-id header.Host");
+        assertHas(berth.ok("routes list routed"), "tenant ID header.Host");
+
+        final String host = "routed.default.localhost";
+        assertHas(Http.sendToHost(cluster.port(0), host, "GET /a", ""), "[\"" + host + ':');
+
+        berth.ok("functions create shared --code", script);
+        assertHas(
+                berth.expect(2, "routes add routed GET / shared --tenant-id claim.org").err(),
+                "--tenant-isolation");
+    }
+
+    @Test
     void shouldRunAnEventInASandboxOfItsId() {
         create("later");
         final JsonNode blue = call("later", "blue");
@@ -308,7 +326,8 @@ class TenantIsolationModeTest {
         assertHas(berth.ok("functions describe typed"), "PER_TENANT");
         assertHas(berth.expect(1, "invoke typed").err(), "give --tenant-id");
         assertHas(
-                berth.expect(0, "routes add typed GET / typed").err(), "routes send no tenant ID");
+                berth.expect(0, "routes add typed GET / typed").err(),
+                "a route sends it no tenant ID");
         assertHas(berth.run("invoke typed --tenant-id a#b").err(), "a tenant ID must have");
         assertHas(
                 berth.run("functions create typed --code", script).err(),
@@ -372,7 +391,7 @@ class TenantIsolationModeTest {
                         isolated + "      Events: {Web: {Type: HttpApi}}");
         assertHas(
                 berth.expect(0, "deploy --name shop --dry-run", routed).err(),
-                "routes send no tenant ID");
+                "a route sends it no tenant ID");
     }
 
     /** Returns the error, or an empty string. */

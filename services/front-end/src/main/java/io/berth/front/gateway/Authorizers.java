@@ -48,13 +48,18 @@ final class Authorizers {
         }
     }
 
-    /** A request that needs an authorizer's consent. */
+    /**
+     * A request that needs an authorizer's consent.
+     *
+     * @param tenantId the one that the caller has chosen, or empty. A result holds only for it.
+     */
     record Question(
             Request request,
             ServedSite site,
             Authorizer.Lambda authorizer,
             EventContext context,
-            RouteArns arns) {
+            RouteArns arns,
+            String tenantId) {
         boolean isFormat1() {
             return authorizer.style() == Authorizer.Style.TOKEN
                     || authorizer.style() == Authorizer.Style.REQUEST_V1;
@@ -127,7 +132,7 @@ final class Authorizers {
                                 question.site.tenant(),
                                 question.site.stageArn(),
                                 authorizer,
-                                Sha256.of(Json.bytes(values)));
+                                Sha256.of(Json.bytes(List.of(values, question.tenantId))));
         final Verdict cached = key == null ? null : verdicts.getIfPresent(key);
         final CompletableFuture<Verdict> verdict =
                 cached == null

@@ -104,8 +104,9 @@ public final class Gateway {
                         null);
         if (route.authorizer() instanceof final Authorizer.Lambda lambda) {
             final RouteArns arns = RouteArns.of(site.stageArn(), request.method(), path, match);
+            final String tenantId = RequestKeys.claimedTenantId(route.tenantId(), request, context);
             return authorizers
-                    .check(new Authorizers.Question(request, site, lambda, context, arns))
+                    .check(new Authorizers.Question(request, site, lambda, context, arns, tenantId))
                     .thenCompose(grant -> call(request, site, route, context.with(grant)));
         }
         if (route.authorizer() instanceof final Authorizer.Jwt jwt) {
@@ -123,7 +124,7 @@ public final class Gateway {
             final ServedSite site,
             final HttpRoute route,
             final EventContext context) {
-        final String key = StickyKeys.of(route.stickyKey(), request, context);
+        final String key = RequestKeys.valueOf(route.stickyKey(), request, context);
         final CompletableFuture<Response> answer =
                 route.format() == PayloadFormat.HTTP
                         ? calls.pass(request, site.function(route.function()), key, context)
@@ -131,6 +132,7 @@ public final class Gateway {
                                 request,
                                 site.function(route.function()),
                                 key,
+                                RequestKeys.tenantId(route.tenantId(), request, context),
                                 Integration.of(context.contract(), route.format()),
                                 route.isStreamed(),
                                 () ->

@@ -63,12 +63,14 @@ public final class HttpCalls {
     /**
      * Calls a function, and fails with a {@link LambdaError} if the cluster refuses the call.
      *
+     * @param tenantId empty unless the function is in tenant isolation mode.
      * @param event writes the event, once the request has the function's trace headers.
      */
     public CompletableFuture<Response> answer(
             final Request request,
             final FunctionName function,
             final String key,
+            final String tenantId,
             final Integration integration,
             final boolean isStreamed,
             final Supplier<byte[]> event) {
@@ -76,12 +78,21 @@ public final class HttpCalls {
         if (request.headers().get(Request.TRACE_ID, "").isEmpty()) {
             request.headers().set(Request.TRACE_ID, TraceHeader.newRoot());
         }
-        final Invocation call = withKey(callOf(request, function, event.get(), trace), key);
+        final Invocation call =
+                withTenantId(withKey(callOf(request, function, event.get(), trace), key), tenantId);
         return isStreamed
                 ? streams.open(call)
                         .thenCompose(result -> streamed(request, call, integration, result))
                 : invoker.invoke(call)
                         .thenCompose(result -> buffered(request, call, integration, result));
+    }
+
+    private static Invocation withTenantId(final Invocation call, final String id) {
+        return id.isEmpty()
+                ? call
+                : call.withOptions(
+                        call.options()
+                                .withAttributes(call.options().attributes().withTenantId(id)));
     }
 
     private static Invocation withKey(final Invocation call, final String key) {

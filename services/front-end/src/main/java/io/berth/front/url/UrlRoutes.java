@@ -132,6 +132,7 @@ public final class UrlRoutes {
                 request,
                 url.function(),
                 key,
+                "",
                 Integration.FUNCTION_URL,
                 settings.isStreamed(),
                 () -> EventV2.of(request, context, true));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Routes that pass HTTP through, and routes with sticky keys. */
+/** Routes that pass HTTP through, and routes with sticky keys or tenant IDs. */
 class PassedRoutesTest {
     private static final Authorizer LOGIN =
             new Authorizer.Lambda(
@@ -43,9 +43,12 @@ class PassedRoutesTest {
 
     /** The site is stored and read again, as it is in a cluster. */
     private void put(final PayloadFormat format, final String key) {
+        put(format, KeySource.parse(key), null);
+    }
+
+    private void put(final PayloadFormat format, final KeySource key, final KeySource tenantId) {
         final HttpRoute route =
-                new HttpRoute(
-                        "ANY", "$default", "f", format, LOGIN, null, false, KeySource.parse(key));
+                new HttpRoute("ANY", "$default", "f", format, LOGIN, null, false, key, tenantId);
         front.put(
                 "shop", SiteJson.parse(SiteJson.of(Site.empty("web").withRoutes(List.of(route)))));
     }
@@ -77,6 +80,41 @@ class PassedRoutesTest {
                 "Cookie: a; session=s=1 ;b=2");
 
         assertEquals(key, lastKey());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "header.x-org, X-Org: blue, 200 blue",
+        "claim.org, X-Amz-Tenant-Id: blue, 200 acme",
+        "header.x-org, X-Org: a#b, 400",
+        "header.x-org, X-Amz-Tenant-Id: blue, 400",
+        "header.x-twice, X-Twice: blue, 400",
+        "claim.missing, X-Org: blue, 403"
+    })
+    void shouldCallOnlyWithOneValidTenantIdFromWhereTheRouteSays(
+            final String source, final String header, final String outcome) throws IOException {
+        put(PayloadFormat.V1, null, KeySource.parse(source));
+
+        final int status =
+                front.ask("GET /", "", "Authorization: a", "X-Twice: red", header).status();
+
+        assertEquals("", tenantIds().get(0));
+        assertEquals(outcome, status + String.join(" ", tenantIds()));
+    }
+
+    private List<String> tenantIds() {
+        return front.calls.stream().map(call -> call.options().attributes().tenantId()).toList();
+    }
+
+    @Test
+    void shouldAskTheAuthorizerAgainForAnotherTenantId() throws IOException {
+        put(PayloadFormat.V2, null, KeySource.parse("header.X-Org"));
+
+        for (final String id : List.of("blue", "blue", "green")) {
+            front.ask("GET /", "", "Authorization: a", "X-Org: " + id);
+        }
+
+        assertEquals(List.of("", "blue", "blue", "", "green"), tenantIds());
     }
 
     @Test

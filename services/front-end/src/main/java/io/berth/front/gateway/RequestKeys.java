@@ -5,16 +5,38 @@ import io.berth.front.http.Request;
 import io.berth.front.url.EventContext;
 import io.berth.json.Json;
 import io.berth.routes.KeySource;
+import io.berth.wire.TenantIds;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Finds the sticky key of a request. A request that lacks it has the empty key, which is none. */
-final class StickyKeys {
-    private StickyKeys() {}
+/** Finds the sticky key and the tenant ID of a request. Their sources are null if unused. */
+final class RequestKeys {
+    private RequestKeys() {}
 
-    /** {@code source} is null for a route that takes no key. */
-    static String of(final KeySource source, final Request request, final EventContext context) {
+    /** Returns the tenant ID, and refuses a request that has no valid one. */
+    static String tenantId(
+            final KeySource source, final Request request, final EventContext context) {
+        final String id = claimedTenantId(source, request, context);
+        if (source == null || TenantIds.isValid(id)) {
+            return id;
+        }
+        throw GatewayErrors.of(
+                source.place() == KeySource.Place.CLAIM ? 403 : 400,
+                "The request needs one valid tenant ID in " + source);
+    }
+
+    /** A proxy may have added its header to the caller's, so two of them give an invalid ID. */
+    static String claimedTenantId(
+            final KeySource source, final Request request, final EventContext context) {
+        return source != null && source.place() == KeySource.Place.HEADER
+                ? String.join(",", request.headers().getAll(source.name()))
+                : valueOf(source, request, context);
+    }
+
+    /** Returns the value, or the empty text if the request lacks it. */
+    static String valueOf(
+            final KeySource source, final Request request, final EventContext context) {
         if (source == null) {
             return "";
         }
