@@ -70,7 +70,12 @@ abstract class BuildRecipe {
     /** Returns all that the result depends on, besides the inputs. It has no path of a machine. */
     abstract List<Object> settings() throws IOException;
 
-    abstract Fallback fallback() throws IOException;
+    /**
+     * Returns whether the files are known to be current, so that they can stand in for a result.
+     */
+    boolean isDispensable() throws IOException {
+        return false;
+    }
 
     /**
      * Returns what the unbuilt files lack, as a sentence without its full stop. It is empty if they

@@ -196,21 +196,9 @@ public final class Builder {
             return build.run();
         }
 
-        /**
-         * Returns whether the files may be deployed as they are after this failure.
-         *
-         * @param isStartChecked whether the code gets traffic only after it has started.
-         */
-        public boolean isDispensable(final BadCode failure, final boolean isStartChecked)
-                throws IOException {
-            final boolean isUnavailable =
-                    failure instanceof BuildFailure known && known.isUnavailable();
-            return switch (recipe.fallback()) {
-                case NEVER -> false;
-                case IF_IT_STARTS -> isUnavailable && isStartChecked;
-                case IF_UNAVAILABLE -> isUnavailable;
-                case ALWAYS -> true;
-            };
+        /** Returns whether the files may be deployed as they are if the build fails. */
+        public boolean isDispensable() throws IOException {
+            return recipe.isDispensable();
         }
     }
 

@@ -308,15 +308,6 @@ final class EsbuildRecipe extends BuildRecipe {
     }
 
     @Override
-    Fallback fallback() throws IOException {
-        if (request.handlerFiles().stream().noneMatch(name -> Files.exists(base.resolve(name)))) {
-            return Fallback.NEVER;
-        }
-        final Fallback byImports = Imports.NODE.without(project.missing(), base, request, index);
-        return byImports == Fallback.ALWAYS ? Fallback.IF_UNAVAILABLE : byImports;
-    }
-
-    @Override
     String need() {
         return "esbuild has not compiled " + entries.get(0);
     }

@@ -8,9 +8,12 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Compiles a Go program into a static executable. */
@@ -58,14 +61,13 @@ final class GoRecipe extends BuildRecipe {
                             .filter(up -> Files.isRegularFile(up.resolve("go.mod")))
                             .findFirst();
             if (module.isPresent() && hasMain(program, index)) {
+                final GoRecipe recipe =
+                        new GoRecipe(request, index, executable, program, module.get());
                 final Path built = request.path().resolve(executable);
                 return isSource(built)
                                 || !Files.isRegularFile(built)
-                                || isElf(built)
-                                        && (isOutdated(built, module.get(), index)
-                                                || !index.keeps(built))
-                        ? Optional.of(
-                                new GoRecipe(request, index, executable, program, module.get()))
+                                || isElf(built) && (recipe.isOutdated(built) || !index.keeps(built))
+                        ? Optional.of(recipe)
                         : Optional.empty();
             }
         }
@@ -73,21 +75,32 @@ final class GoRecipe extends BuildRecipe {
     }
 
     /** A package can embed any file in or below its directory. */
-    private static boolean isOutdated(final Path built, final Path module, final SourceIndex index)
-            throws IOException {
+    private boolean isOutdated(final Path built) throws IOException {
+        final List<Path> modules = new ArrayList<>();
         final List<Path> embedding = new ArrayList<>();
-        for (final Path file : index.filesIn(module).values()) {
-            if (isSource(file) && SourceIndex.text(file).contains("//go:embed")) {
-                embedding.add(file.getParent().toRealPath());
+        final Set<Path> packages = new HashSet<>();
+        for (final Path file : index.inputsOf(this)) {
+            if (file.endsWith("go.mod")) {
+                modules.add(file.getParent());
+            } else if (isSource(file)) {
+                final String text = SourceIndex.text(file);
+                if (text.contains("//go:embed")) {
+                    embedding.add(file.getParent().toRealPath());
+                }
+                // The directory of another program changes whenever that one is built.
+                if (file.toString().endsWith(".go")
+                        && (file.getParent().equals(program) || !MAIN.matcher(text).find())) {
+                    packages.add(file.getParent().toRealPath());
+                }
             }
         }
-        return SourceTimes.isOutdated(
-                built,
-                module,
-                file ->
-                        isSource(file)
-                                || embedding.stream().anyMatch(file::startsWith)
-                                        && !Files.isExecutable(file));
+        final Predicate<Path> isRead =
+                path ->
+                        isSource(path)
+                                || packages.contains(path)
+                                || embedding.stream().anyMatch(path::startsWith)
+                                        && (Files.isDirectory(path) || !Files.isExecutable(path));
+        return modules.stream().anyMatch(one -> SourceTimes.isOutdated(built, one, isRead));
     }
 
     /** A {@code bootstrap} that is a script is the project's own, and no result of Go. */
@@ -147,14 +160,6 @@ final class GoRecipe extends BuildRecipe {
     @Override
     List<Object> settings() {
         return List.of(executable, request.path().relativize(program), request.architecture());
-    }
-
-    @Override
-    Fallback fallback() {
-        final Path built = request.path().resolve(executable);
-        return Files.isRegularFile(built) && !isSource(built)
-                ? Fallback.IF_UNAVAILABLE
-                : Fallback.NEVER;
     }
 
     @Override

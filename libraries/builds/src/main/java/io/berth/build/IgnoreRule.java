@@ -1,14 +1,10 @@
 package io.berth.build;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,34 +33,10 @@ record IgnoreRule(DockerIgnore pattern, boolean excludes) {
                             .filter(rule -> rule.matches(up.relativize(file).toString()))
                             .reduce((first, second) -> second);
             if (last.isPresent()) {
-                return last.get().excludes && !isCommitted(file, index);
+                return last.get().excludes && !index.isCommitted(file);
             }
         }
         return false;
-    }
-
-    /** Returns whether Git tracks the file, which it can do although a rule ignores it. */
-    static boolean isCommitted(final Path file, final SourceIndex index) throws IOException {
-        final List<Path> above =
-                index.remembered(
-                        () -> SourceIndex.upwards(file.getParent()), "upwards", file.getParent());
-        final Path top = above.get(above.size() - 1);
-        return index.remembered(() -> trackedIn(top), "tracked", top)
-                .contains(top.relativize(file).toString());
-    }
-
-    private static Set<String> trackedIn(final Path top) {
-        // A repository's settings can name a monitor, which a dry run must not start.
-        final ProcessBuilder git =
-                new ProcessBuilder("git", "-c", "core.fsmonitor=false", "ls-files", "-z")
-                        .directory(top.toFile())
-                        .redirectError(ProcessBuilder.Redirect.DISCARD);
-        try (InputStream names = git.start().getInputStream()) {
-            return new HashSet<>(
-                    List.of(new String(names.readAllBytes(), StandardCharsets.UTF_8).split("\0")));
-        } catch (final IOException noGit) {
-            return Set.of();
-        }
     }
 
     /** Translates a line in Git's syntax, which a leading {@code !} reverses. */

@@ -10,7 +10,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -30,7 +29,8 @@ public abstract class JavaRecipe extends BuildRecipe {
     private static final Pattern JVM_TOO_OLD =
             Pattern.compile("(?i)requires (JVM|Java) \\d+|UnsupportedClassVersionError");
     private static final Pattern SOURCE =
-            Pattern.compile("(?s).*/(src/main/.*|pom\\.xml|[^/]*\\.gradle(\\.kts)?)");
+            Pattern.compile(
+                    "(?s).*/(src/main(/.*)?|pom\\.xml|gradle\\.properties|[^/]*\\.(gradle(\\.kts)?|versions\\.toml))");
 
     final Path project;
 
@@ -91,10 +91,13 @@ public abstract class JavaRecipe extends BuildRecipe {
 
     private boolean isCurrent() throws IOException {
         final Path result = earlierResult().orElse(null);
-        final Predicate<Path> isSource = file -> SOURCE.matcher(file.toString()).matches();
-        return result != null
-                && roots().stream()
-                        .noneMatch(root -> SourceTimes.isOutdated(result, root, isSource));
+        return result != null && roots().stream().noneMatch(root -> isOutdated(result, root));
+    }
+
+    /** Returns whether the sources in a directory have changed since a jar was built. */
+    public static boolean isOutdated(final Path jar, final Path directory) {
+        return SourceTimes.isOutdated(
+                jar, directory, file -> SOURCE.matcher(file.toString()).matches());
     }
 
     /** The user's own build is kept, since it may have had options that Berth does not know. */
@@ -163,14 +166,6 @@ public abstract class JavaRecipe extends BuildRecipe {
     @Override
     final List<Object> settings() {
         return List.of(project.relativize(request.path()), request.version());
-    }
-
-    @Override
-    final Fallback fallback() throws IOException {
-        if (earlierResult().isEmpty()) {
-            return Fallback.NEVER;
-        }
-        return isCurrent() ? Fallback.ALWAYS : Fallback.IF_UNAVAILABLE;
     }
 
     @Override

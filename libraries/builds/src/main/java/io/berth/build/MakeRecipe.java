@@ -64,7 +64,8 @@ final class MakeRecipe extends BuildRecipe {
     void check(final Tools tools) {
         if (!Files.isRegularFile(makefile)) {
             throw new BuildFailure(
-                    "its BuildMethod is makefile, but %s does not exist".formatted(makefile),
+                    "its BuildMethod is makefile, but %s does not exist: correct ContextPath"
+                            .formatted(makefile),
                     "",
                     true);
         }
@@ -94,11 +95,6 @@ final class MakeRecipe extends BuildRecipe {
                 request.path().relativize(makefile),
                 request.path().relativize(working),
                 request.architecture());
-    }
-
-    @Override
-    Fallback fallback() {
-        return hasHandler(request) || request.isLayer() ? Fallback.IF_IT_STARTS : Fallback.NEVER;
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Installs a project's packages, and runs its build script if that must make the handler. */
 final class NodeRecipe extends BuildRecipe {
@@ -80,7 +81,7 @@ final class NodeRecipe extends BuildRecipe {
      */
     private Optional<String> unlistedPackage() throws IOException {
         final Path modules = project.directory.resolve(NodeProject.MODULES);
-        if (!Files.isDirectory(modules) || fallback() != Fallback.ALWAYS) {
+        if (!Files.isDirectory(modules) || runsScript || isWrapped(request)) {
             return Optional.empty();
         }
         final List<String> listed = project.needed();
@@ -92,14 +93,14 @@ final class NodeRecipe extends BuildRecipe {
                     .filter(name -> !lock.contains(name))
                     .findFirst();
         }
-        final Map<String, Boolean> ofHandler =
-                Imports.NODE.in(
+        final Set<String> ofHandler =
+                Imports.in(
                         earlierResult().map(file -> Map.of("handler.js", file)).orElse(Map.of()));
-        return Imports.NODE.in(request.path(), request, index).keySet().stream()
+        return Imports.in(request.path(), request, index).stream()
                 .filter(name -> !listed.contains(name) && Files.exists(modules.resolve(name)))
                 .filter(name -> !name.matches(BUILT_IN))
-                .filter(name -> !forDevelopment.contains(name) || ofHandler.containsKey(name))
-                .filter(name -> !forDevelopment.contains(name) || !Imports.NODE.isInLambda(name))
+                .filter(name -> !forDevelopment.contains(name) || ofHandler.contains(name))
+                .filter(name -> !forDevelopment.contains(name) || !Imports.isInLambda(name))
                 .sorted()
                 .findFirst();
     }
@@ -182,17 +183,14 @@ final class NodeRecipe extends BuildRecipe {
         return NpmIgnore.of(request, request.path());
     }
 
+    /** Only npm's lock can show that {@code node_modules} is what an installation would make. */
     @Override
-    Fallback fallback() throws IOException {
-        if (isWrapped(request) || runsScript && earlierResult().isEmpty()) {
-            return Fallback.NEVER;
-        }
-        if (runsScript && isResultOutdated()) {
-            return Fallback.IF_UNAVAILABLE;
-        }
-        return request.isLayer() && !project.missing().isEmpty()
-                ? Fallback.IF_IT_STARTS
-                : Imports.NODE.without(project.missing(), request.path(), request, index);
+    boolean isDispensable() throws IOException {
+        return !runsScript
+                && need().isEmpty()
+                && (project.dependencies().isEmpty()
+                        || project.readsOnlyManifests()
+                                && lock().filter(file -> file.endsWith(NpmLock.FILE)).isPresent());
     }
 
     @Override

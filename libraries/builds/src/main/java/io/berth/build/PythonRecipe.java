@@ -236,21 +236,6 @@ final class PythonRecipe extends BuildRecipe {
     }
 
     @Override
-    Fallback fallback() throws IOException {
-        if (isWrapped() || !wsgiApp.isEmpty()) {
-            return Fallback.NEVER;
-        }
-        final Fallback byImports =
-                request.isLayer() && !missing.isEmpty()
-                        ? Fallback.IF_IT_STARTS
-                        : Imports.PYTHON.without(missing, request.path(), request, index);
-        // Release 0.4 needed neither Poetry nor Pipenv, and workers may have the packages.
-        return export != null && !hasPlainList() && byImports != Fallback.ALWAYS
-                ? Fallback.IF_UNAVAILABLE
-                : byImports;
-    }
-
-    @Override
     String need() {
         if (!missing.isEmpty()) {
             return Imports.lack(requirements.file(), missing);

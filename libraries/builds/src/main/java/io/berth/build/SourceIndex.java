@@ -6,6 +6,7 @@ import io.berth.json.Json;
 import io.berth.storage.Sha256;
 import io.berth.templates.SourceTimes;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
@@ -13,9 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -55,6 +58,8 @@ final class SourceIndex {
     private final Map<Path, JsonNode> manifests = new HashMap<>();
     private final Map<Path, List<String>> references = new HashMap<>();
     private final Map<List<Object>, Object> answers = new HashMap<>();
+    private final Map<Path, Path> repositories = new HashMap<>();
+    private final Map<Path, Set<String>> tracked = new HashMap<>();
 
     /** Finds something out from files. */
     interface Lookup<T> {
@@ -76,12 +81,49 @@ final class SourceIndex {
         return (T) answers.get(whole);
     }
 
-    /** Returns whether a result that no source is newer than is deployed in place of a build. */
+    /**
+     * Returns whether a result that no source is newer than is deployed in place of a build. The
+     * time of a committed one is that of the checkout, and says nothing.
+     */
     boolean keeps(final Path result) {
-        if (keepsOwnResults && !isMadeByStep(result)) {
+        if (isMadeByStep(result)) {
+            return true;
+        }
+        final boolean isKept = keepsOwnResults && !isCommitted(result);
+        if (isKept) {
             ownResults.add(result);
         }
-        return keepsOwnResults || isMadeByStep(result);
+        return isKept;
+    }
+
+    /** Returns whether Git tracks the file, which it can do although a rule ignores it. */
+    boolean isCommitted(final Path file) {
+        final Path top = repositories.computeIfAbsent(file.getParent(), SourceIndex::repositoryOf);
+        return tracked.computeIfAbsent(top, any -> new HashSet<>(git(top, "ls-files", "-z")))
+                .contains(top.relativize(file).toString());
+    }
+
+    /** Returns the top of a directory's repository, or else the root. */
+    static Path repositoryOf(final Path directory) {
+        final List<Path> above = upwards(directory);
+        return above.get(above.size() - 1);
+    }
+
+    /** Returns the fields that Git prints, or none if there is no Git or no repository. */
+    static List<String> git(final Path directory, final String... arguments) {
+        // A repository's settings can name a monitor, which a dry run must not start.
+        final List<String> command = new ArrayList<>(List.of("git", "-c", "core.fsmonitor=false"));
+        command.addAll(List.of(arguments));
+        final ProcessBuilder git =
+                new ProcessBuilder(command)
+                        .directory(directory.toFile())
+                        .redirectError(ProcessBuilder.Redirect.DISCARD);
+        try (InputStream out = git.start().getInputStream()) {
+            final String text = new String(out.readAllBytes(), StandardCharsets.UTF_8);
+            return text.isEmpty() ? List.of() : List.of(text.split("\0"));
+        } catch (final IOException noGit) {
+            return List.of();
+        }
     }
 
     /** Only the copy on which a project's build step has run is code within the cache. */

@@ -40,7 +40,7 @@ public final class StepBuild implements AutoCloseable {
                     Files.isRegularFile(root) ? List.of(root) : index.filesIn(root).values()) {
                 // A fresh clone has no ignored directory, and so no leftover of an earlier build.
                 if (!IgnoreRule.isIgnoredByGit(file.resolveSibling("any file"), index)
-                        || IgnoreRule.isCommitted(file, index)) {
+                        || index.isCommitted(file)) {
                     inputs.add(file);
                 }
             }
@@ -97,8 +97,7 @@ public final class StepBuild implements AutoCloseable {
         }
         // Builds look upwards as far as the repository reaches, and a step may ask Git for a
         // version.
-        final List<Path> above = SourceIndex.upwards(step.directory());
-        final Path git = above.get(above.size() - 1).resolve(".git");
+        final Path git = SourceIndex.repositoryOf(step.directory()).resolve(".git");
         Files.createDirectories(copyOf(step.directory()));
         Files.writeString(copyOf(git), "gitdir: " + git);
         final NodeProject project = project();

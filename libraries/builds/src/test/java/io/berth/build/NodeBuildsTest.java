@@ -298,15 +298,15 @@ class NodeBuildsTest {
         final BuildFailure missing = assertThrows(BuildFailure.class, job::run);
         assertTrue(
                 missing.getMessage().matches(".*exit code 1.*404.*no-such.*"), missing::getMessage);
-        assertFalse(job.isDispensable(missing, true));
+        assertFalse(missing.isUnavailable());
 
         registry.close();
         final Builder.Job again =
                 project.job(project.request(".", RUNTIME, "app.js")).orElseThrow();
         final BuildFailure offline = assertThrows(BuildFailure.class, again::run);
         assertTrue(offline.getMessage().contains("cannot reach its registry"), offline::getMessage);
-        assertTrue(again.isDispensable(offline, true));
-        assertFalse(again.isDispensable(offline, false));
+        assertTrue(offline.isUnavailable());
+        assertFalse(again.isDispensable());
         assertFalse(Files.exists(project.root.resolve("package-lock.json")));
     }
 

@@ -134,7 +134,7 @@ class PythonBuildsTest {
                 project.job(project.request("src", "python3.10", "app.py")).orElseThrow();
         final BuildFailure failure = assertThrows(BuildFailure.class, job::run);
         assertTrue(failure.getMessage().contains("native"), failure::getMessage);
-        assertFalse(job.isDispensable(failure, false));
+        assertFalse(job.isDispensable());
     }
 
     @Test

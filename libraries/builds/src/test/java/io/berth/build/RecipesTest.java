@@ -2,6 +2,8 @@ package io.berth.build;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +49,8 @@ class RecipesTest {
     private String choiceFor(final BuildRequest request) throws IOException {
         final Optional<BuildRecipe> recipe =
                 Recipes.choose(request, new SourceIndex(project.cache));
-        return recipe.isEmpty() ? "none" : recipe.get().tool() + ", " + recipe.get().fallback();
+
+        return recipe.map(BuildRecipe::tool).orElse("none");
     }
 
     @ParameterizedTest
@@ -56,48 +60,44 @@ class RecipesTest {
             textBlock =
                     """
                     nodejs22.x | app.js    | app.js & package.json={"devDependencies":{"a":"1"}}                          | none
-                    nodejs22.x | app.js    | app.js & package.json={"dependencies":{"a":"1"}} & node_modules/a/index.js   | npm, ALWAYS
-                    nodejs22.x | app.js | app.js & package.json={"devDependencies":{"a":"1"}} & node_modules/a/index.js | npm, ALWAYS
-                    nodejs22.x | app.js | app.js & package.json={"optionalDependencies":{"a":"1"}} | npm, ALWAYS
-                    python3.12 | app.py | app.py=import a_b & Pipfile=[packages]\\na-b = "*" | pipenv, IF_UNAVAILABLE
-                    python3.12 | app.py | app.py & pyproject.toml=[tool.poetry.dependencies]\\npython = "3"\\na = "1" | poetry, ALWAYS
+                    nodejs22.x | app.js    | app.js & package.json={"dependencies":{"a":"1"}} & node_modules/a/index.js   | npm
+                    nodejs22.x | app.js | app.js & package.json={"devDependencies":{"a":"1"}} & node_modules/a/index.js | npm
+                    nodejs22.x | app.js | app.js & package.json={"optionalDependencies":{"a":"1"}} | npm
+                    python3.12 | app.py | app.py=import a_b & Pipfile=[packages]\\na-b = "*" | pipenv
+                    python3.12 | app.py | app.py & pyproject.toml=[tool.poetry.dependencies]\\npython = "3"\\na = "1" | poetry
                     python3.12 | app.py | app.py & pyproject.toml=[tool.poetry.dependencies]\\npython = "3" | none
-                    python3.12 | app.py | app.py & requirements.txt=a & Pipfile=[packages]\\na = "*" | uv or pip, ALWAYS
+                    python3.12 | app.py | app.py & requirements.txt=a & Pipfile=[packages]\\na = "*" | uv or pip
                     nodejs22.x | app.js    | app.js & package.json={broken                                                | none
-                    nodejs22.x | app.js    | app.js=require('own') & package.json={"dependencies":{"a":"1"}} & node_modules/own/index.js | npm, ALWAYS
-                    nodejs22.x | app.js    | app.js & app.ts                                                              | esbuild, IF_UNAVAILABLE
+                    nodejs22.x | app.js    | app.js=require('own') & package.json={"dependencies":{"a":"1"}} & node_modules/own/index.js | npm
+                    nodejs22.x | app.js    | app.js & app.ts                                                              | esbuild
                     nodejs22.x | app.js | app.ts & app.js | none
                     nodejs22.x | src/app.js | src/app.js & package.json={"scripts":{"build":"x"}} | none
-                    nodejs22.x | dist/app.js | src/app.js & dist/app.js & package.json={"scripts":{"build":"x"}} | npm, ALWAYS
-                    nodejs22.x | lib/app.js | .gitignore=lib & lib/app.js & src/app.js & package.json={"scripts":{"build":"x"}} | npm, IF_UNAVAILABLE
-                    provided | bootstrap | go.mod & main.go=package main\\n//go:embed a.txt & bootstrap=ELF & a.txt | Go, IF_UNAVAILABLE
-                    provided | bootstrap | go.mod & main.go=package main & bootstrap=ELF & a.txt | none
-                    nodejs22.x | app.js    | app.js & package.json={"dependencies":{"a":"1"}}                             | npm, ALWAYS
-                    nodejs22.x | app.js    | app.js=require('aws-sdk') & package.json={"dependencies":{"aws-sdk":"2"}}    | npm, ALWAYS
-                    nodejs22.x | app.js    | app.js=import b from 'a/b' & package.json={"dependencies":{"a":"1"}}         | npm, IF_IT_STARTS
-                    nodejs22.x | app.js    | app.js=\\n  require('a') & package.json={"dependencies":{"a":"1"}} & yarn.lock | Yarn, NEVER
-                    nodejs22.x | app.js    | app.js & package.json={"dependencies":{"a":"1"}} & pnpm-lock.yaml            | pnpm, ALWAYS
-                    nodejs22.x | app.js    | app.ts                                                                       | esbuild, NEVER
+                    nodejs22.x | dist/app.js | src/app.js & dist/app.js & package.json={"scripts":{"build":"x"}} | npm
+                    nodejs22.x | lib/app.js | .gitignore=lib & lib/app.js & src/app.js & package.json={"scripts":{"build":"x"}} | npm
+                    provided | bootstrap | go.mod & main.go=package main\\n//go:embed a.txt & bootstrap=ELF & a.txt | Go
+                    provided | bootstrap | a.txt & go.mod & main.go=package main & bootstrap=ELF & a.txt | none
+                    nodejs22.x | app.js    | app.js & package.json={"dependencies":{"a":"1"}}                             | npm
+                    nodejs22.x | app.js    | app.js=\\n  require('a') & package.json={"dependencies":{"a":"1"}} & yarn.lock | Yarn
+                    nodejs22.x | app.js    | app.js & package.json={"dependencies":{"a":"1"}} & pnpm-lock.yaml            | pnpm
+                    nodejs22.x | app.js    | app.ts                                                                       | esbuild
                     python3.12 | app.py    | app.py & requirements.txt=# nothing\\n--index-url x                          | none
-                    python3.12 | app.py    | app.py & requirements.txt=Py.YAML>1 & py_yaml-6.dist-info/METADATA           | uv or pip, ALWAYS
-                    python3.12 | app.py    | app.py & requirements.txt=flask & flask/__init__.py                          | uv or pip, ALWAYS
-                    python3.12 | app.py    | app.py=import boto3 & requirements.txt=boto3\\nrequests                      | uv or pip, ALWAYS
-                    python3.12 | app.py    | app.py=import yaml & more.txt=PyYAML & requirements.txt=-r more.txt          | uv or pip, IF_IT_STARTS
-                    python3.12 | app.py    | app.py=def f():\\n  import flask & requirements.txt=flask                    | uv or pip, NEVER
-                    java21     | A.class   | pom.xml & src/main/java/A.java                                               | Maven, NEVER
+                    python3.12 | app.py    | app.py & requirements.txt=Py.YAML>1 & py_yaml-6.dist-info/METADATA           | uv or pip
+                    python3.12 | app.py    | app.py & requirements.txt=flask & flask/__init__.py                          | uv or pip
+                    python3.12 | app.py    | app.py=import yaml & more.txt=PyYAML & requirements.txt=-r more.txt          | uv or pip
+                    java21     | A.class   | pom.xml & src/main/java/A.java                                               | Maven
                     java21     | A.class   | pom.xml & src/main/java/A.java & target/a.jar & README.txt                   | none
-                    java21     | A.class   | pom.xml & target/a.jar & src/main/java/A.java                                | Maven, IF_UNAVAILABLE
-                    java21     | A.class   | pom.xml=<dependency>gson</dependency> & target/a.jar                         | Maven, ALWAYS
+                    java21     | A.class   | pom.xml & target/a.jar & src/main/java/A.java                                | Maven
+                    java21     | A.class   | pom.xml=<dependency>gson</dependency> & target/a.jar                         | Maven
                     java21     | A.class   | pom.xml=<dependency>gson</dependency> maven-shade-plugin & target/a.jar      | none
-                    java21     | A.class   | build.gradle.kts                                                             | Gradle, NEVER
-                    provided   | bootstrap | go.mod & main.go=package main                                                | Go, NEVER
+                    java21     | A.class   | build.gradle.kts                                                             | Gradle
+                    provided   | bootstrap | go.mod & main.go=package main                                                | Go
                     provided   | bootstrap | go.mod & main.go=package main & bootstrap=ELF                                | none
-                    provided   | bootstrap | go.mod & bootstrap=ELF & main.go=package main                                | Go, IF_UNAVAILABLE
+                    provided   | bootstrap | go.mod & bootstrap=ELF & main.go=package main                                | Go
                     provided   | bootstrap | go.mod & bootstrap=#!/bin/sh & main.go=package main                          | none
-                    provided   | bootstrap | Makefile=build-Fn:                                                           | make build-Fn, NEVER
-                    provided   | bootstrap | makefile=build-Fn:                                                           | make build-Fn, NEVER
+                    provided   | bootstrap | Makefile=build-Fn:                                                           | make build-Fn
+                    provided   | bootstrap | makefile=build-Fn:                                                           | make build-Fn
                     provided   | bootstrap | Makefile=build-Fn: & bootstrap                                               | none
-                    ~~         | app.py    | app.py & requirements.txt=a & package.json={"dependencies":{"b":"1"}}        | uv or pip, ALWAYS
+                    ~~         | app.py    | app.py & requirements.txt=a & package.json={"dependencies":{"b":"1"}}        | uv or pip
                     """)
     void shouldBuildOnlyWhatNeedsIt(
             final String runtime, final String handler, final String files, final String expected)
@@ -137,7 +137,61 @@ class RecipesTest {
         final Builder.Job job = forced.jobFor(request).orElseThrow();
         assertTrue(job.title().endsWith(" with " + tool), job::title);
         assertEquals(List.of(), forced.ownResults());
-        assertTrue(job.isDispensable(assertThrows(BuildFailure.class, job::check), false));
+        assertFalse(job.isDispensable());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "nodejs22.x|app.js|app.js & app.ts",
+                "nodejs22.x|dist/app.js|src/app.js & dist/app.js & package.json={\"scripts\":{\"build\":\"x\"}}",
+                "nodejs22.x|app.js|package.json={\"dependencies\":{\"a\":\"2\"}} & node_modules/a/index.js",
+                "python3.12|app.py|app.py=import bs4 & requirements.txt=beautifulsoup4",
+                "python3.12|app.py|requirements.txt=a==2 & a-1.dist-info/METADATA",
+                "python3.12|app.py|app.py=import a & Pipfile=[packages]\\na = \"*\"",
+                "java21|A.class|pom.xml & target/a.jar & src/main/java/A.java",
+                "provided|bootstrap|go.mod & bootstrap=ELF & main.go=package main"
+            })
+    void shouldNotDeployFilesThatMayBeOutdatedInPlaceOfAFailedBuild(
+            final String runtime, final String handler, final String files) throws IOException {
+        write(files);
+        final Builder.Job job = project.job(project.request("fn", runtime, handler)).orElseThrow();
+        assertTrue(assertThrows(BuildFailure.class, job::run).isUnavailable());
+        assertFalse(job.isDispensable());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "java21|A.class|pom.xml & src/main/resources/a/b.txt & target/a.jar|src/main/resources/a/b.txt",
+                "provided|bootstrap|go.mod & main.go=package main & debug.go=package main & bootstrap=ELF|debug.go",
+                "provided|bootstrap|go.mod=replace a => ../a & ../a/go.mod & ../a/a.go & ../a/b.go & main.go=package main & bootstrap=ELF|../a/b.go"
+            })
+    void shouldNotKeepAnOwnResultAfterASourceWasDeleted(
+            final String runtime, final String handler, final String files, final String deleted)
+            throws IOException {
+        write(files);
+        final BuildRequest request = project.request("fn", runtime, handler);
+        assertEquals("none", choiceFor(request));
+
+        final Path source = request.path().resolve(deleted).normalize();
+        Files.delete(source);
+        // The deletion stands for one that comes a while after the build.
+        Files.setLastModifiedTime(source.getParent(), FileTime.from(Instant.now().plusSeconds(1)));
+        assertNotEquals("none", choiceFor(request));
+    }
+
+    @Test
+    void shouldNotTrustTheTimeOfACommittedResult() throws Exception {
+        write("app.ts & app.js");
+        final BuildRequest request = project.request("fn", "nodejs22.x", "app.js");
+        project.offer("git").runIn(project.root, "git", "init");
+        assertEquals("none", choiceFor(request));
+
+        project.runIn(project.root, "git", "add", "fn/app.js");
+        assertEquals("esbuild", choiceFor(request));
     }
 
     @ParameterizedTest
@@ -178,14 +232,14 @@ class RecipesTest {
     }
 
     @Test
-    void shouldInstallWhatALayerHasTooButDeployWithoutIt() throws IOException {
+    void shouldInstallWhatALayerHasToo() throws IOException {
         write(
                 "app.py=import flask & app.js=require('a') & requirements.txt=flask & package.json={\"dependencies\":{\"a\":\"1\"}}");
         project.layerFiles =
                 Set.of("python/Flask-3.dist-info/METADATA", "nodejs/node_modules/a/package.json");
 
-        assertEquals("uv or pip, ALWAYS", choiceFor(project.request("fn", "python3.12", "app.py")));
-        assertEquals("npm, ALWAYS", choiceFor(project.request("fn", "nodejs20.x", "app.js")));
+        assertEquals("uv or pip", choiceFor(project.request("fn", "python3.12", "app.py")));
+        assertEquals("npm", choiceFor(project.request("fn", "nodejs20.x", "app.js")));
     }
 
     @ParameterizedTest
@@ -211,6 +265,7 @@ class RecipesTest {
 
         final Builder.Job job = project.job(request).orElseThrow();
         assertEquals(need.replace("LOCK", lock.toString()), job.need());
+        assertEquals(need.isEmpty(), job.isDispensable());
         assertEquals(" from " + lock, job.origin());
     }
 
@@ -238,7 +293,7 @@ class RecipesTest {
             assertTrue(
                     failure.getMessage().contains("would lose the package " + name),
                     failure::getMessage);
-            assertTrue(job.isDispensable(failure, false));
+            assertFalse(job.isDispensable());
         } else {
             assertDoesNotThrow(job::check);
         }
@@ -258,15 +313,7 @@ class RecipesTest {
         final Builder.Job job = project.job(layer).orElseThrow();
         final BuildFailure failure = assertThrows(BuildFailure.class, job::check);
         assertTrue(failure.getMessage().contains("@acme/own"), failure::getMessage);
-        assertTrue(job.isDispensable(failure, false));
-    }
-
-    @Test
-    void shouldNotInsistOnPackagesThatALayerOfTheClusterMayHave() throws IOException {
-        write("requirements.txt=flask & app.py=def f():\\n  import flask");
-        project.hasUnknownLayers = true;
-
-        assertEquals("uv or pip, ALWAYS", choiceFor(project.request("fn", "python3.12", "app.py")));
+        assertFalse(job.isDispensable());
     }
 
     @ParameterizedTest

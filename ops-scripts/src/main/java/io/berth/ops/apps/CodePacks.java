@@ -82,11 +82,6 @@ final class CodePacks implements AutoCloseable {
         }
     }
 
-    /** Says that the functions will get traffic without having been started. */
-    void withoutStartCheck() {
-        builds.withoutStartCheck();
-    }
-
     /**
      * Packs and checks the code that needs no build, and runs nothing. It may be followed by {@link
      * #pack}, and the application may lack values.

@@ -157,9 +157,7 @@ public final class DeployCommand extends AppCommand {
         source.checkStage(application.name());
         try (CodePacks packs = new CodePacks(builds, output);
                 Cleanup onCtrlC = new Cleanup("berth-deploy-files", packs::close)) {
-            if (safeguards.skipsStartCheck) {
-                packs.withoutStartCheck();
-            }
+
             if (isDryRun) {
                 dryRun(packs);
                 return;

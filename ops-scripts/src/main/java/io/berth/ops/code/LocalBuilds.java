@@ -40,7 +40,7 @@ public final class LocalBuilds implements AutoCloseable {
     private final Map<ImageBuild, String> imageStates = new LinkedHashMap<>();
     private final Set<String> warnings = new LinkedHashSet<>();
     private final Set<BadCode> shown = new HashSet<>();
-    private boolean isStartChecked = true;
+
     private StepBuild step;
     private BadCode failureOfStep;
     private boolean hasStepRun;
@@ -84,11 +84,6 @@ public final class LocalBuilds implements AutoCloseable {
                 .toAbsolutePath();
     }
 
-    /** Says that code will get traffic without having been started. */
-    public void withoutStartCheck() {
-        isStartChecked = false;
-    }
-
     /**
      * Builds the code if it needs that. Throws {@link BadCode} if it cannot be deployed.
      *
@@ -123,14 +118,22 @@ public final class LocalBuilds implements AutoCloseable {
             return new Outcome(archive, false);
         } catch (final BadCode failure) {
             progress.clear();
-            if (job.isDispensable(failure, isStartChecked)) {
+            final boolean isUnavailable =
+                    failure instanceof BuildFailure known && known.isUnavailable();
+            if (job.isDispensable()) {
                 states.put(job.title(), "skipped");
-                warnOfSkipping(job.need(), failure);
+                // Files that lack nothing deploy offline without a warning.
+                if (!isUnavailable) {
+                    warnings.add(failure.getMessage() + "; the files are deployed as they are");
+                }
                 return Outcome.UNBUILT;
             }
             states.put(job.title(), mayRun ? "failed" : "cannot be built");
             showOutputOf(failure);
-            throw failure;
+            throw isUnavailable
+                    ? new BadCode(
+                            failure.getMessage() + "; --no-build deploys the files as they are")
+                    : failure;
         }
     }
 
@@ -204,29 +207,19 @@ public final class LocalBuilds implements AutoCloseable {
     }
 
     /** Returns a line for each result of the user's own build that is deployed. */
-    public List<String> doubts() {
+    public List<String> ownResults() {
         return builder.ownResults().stream()
                 .filter(any -> !options.isOff())
                 .map(
                         file ->
                                 file
-                                        + ": kept, because no source is newer; Berth cannot tell whether it is current, and --rebuild builds it")
+                                        + ": kept, because no source has changed since it was built; --rebuild builds it")
                 .toList();
     }
 
     @Override
     public void close() {
         CloseHelper.quietClose(step);
-    }
-
-    /** Files that lack nothing deploy offline without a warning. */
-    private void warnOfSkipping(final String need, final BadCode failure) {
-        if (!need.isEmpty() || !(failure instanceof BuildFailure known && known.isUnavailable())) {
-            warnings.add(
-                    (need.isEmpty() ? "" : need + ", and ")
-                            + failure.getMessage()
-                            + "; the files are deployed as they are");
-        }
     }
 
     /**
@@ -265,7 +258,7 @@ public final class LocalBuilds implements AutoCloseable {
         final List<String> lines = new ArrayList<>();
         states.forEach((title, state) -> lines.add(title + ": " + state));
         imageStates.forEach((build, state) -> lines.add(build.title() + ": " + state));
-        lines.addAll(doubts());
+        lines.addAll(ownResults());
         return lines.stream().map(this::reworded).distinct().toList();
     }
 

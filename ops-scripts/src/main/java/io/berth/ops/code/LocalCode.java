@@ -44,7 +44,7 @@ public final class LocalCode implements AutoCloseable {
         LocalCode code = null;
         try {
             code = new LocalCode();
-            code.load(built(path), given, hasLayers, notes);
+            code.load(current(path), given, hasLayers, notes);
             return code;
         } catch (final IOException | BadCode ex) {
             if (code != null) {
@@ -82,6 +82,16 @@ public final class LocalCode implements AutoCloseable {
                                                 + output
                                                 + ": build it first, with "
                                                 + (isMaven ? "mvn package" : "gradle build")));
+    }
+
+    private static Path current(final Path path) throws IOException {
+        final Path built = built(path);
+        if (!built.equals(path) && JavaRecipe.isOutdated(built, path)) {
+            throw new BadCode(
+                    "the sources have changed since %s was built: build it again, or name that jar"
+                            .formatted(path.relativize(built)));
+        }
+        return built;
     }
 
     private void load(

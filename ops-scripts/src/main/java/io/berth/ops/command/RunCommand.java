@@ -250,17 +250,15 @@ public final class RunCommand extends ReportingCommand {
     /** Returns the result of the code's build, or the code itself if it needs none. */
     private Path built() {
         final LocalBuilds local = new LocalBuilds(builds, output);
-        if (!connection.isLocal() || url) {
-            local.withoutStartCheck();
-        }
+
         try {
             final Archive result =
                     code.toString().isEmpty()
                             ? null
                             : local.resolve(buildRequest(), true).archive();
-            local.doubts().forEach(output::tell);
+            local.ownResults().forEach(output::tell);
             local.warnings().forEach(output::warn);
-            return result == null ? code : result.file();
+            return result != null ? result.file() : builds.isOff() ? LocalCode.built(code) : code;
         } catch (final IOException | BadCode ex) {
             throw new UserError(PlainText.printable(code + ": " + Errors.reason(ex)), ex);
         }

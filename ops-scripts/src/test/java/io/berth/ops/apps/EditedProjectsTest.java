@@ -76,7 +76,7 @@ class EditedProjectsTest {
         return RUNS.checkOut(project, committed).deploy();
     }
 
-    /** After some failures Berth warns, and deploys the files as they are. */
+    /** If the installed packages match their lock, Berth deploys them after a failed build. */
     private static boolean isBuilt(final Checkout.Deployment deployment) {
         return deployment.problems().isEmpty()
                 && deployment.builds().stream().noneMatch(line -> line.endsWith(": skipped"));

@@ -1,5 +1,6 @@
 package io.berth.ops.apps;
 
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** What a template's settings make of its code. A script stands in for npm. */
 class TemplateBuildsTest implements BuildProgress {
@@ -159,6 +161,32 @@ class TemplateBuildsTest implements BuildProgress {
             write("libs/text.ts", "export const handler = () => '" + text + "';");
             assertTrue(filesOf(firstJob().orElseThrow().run()).get("src/app.js").contains(text));
         }
+    }
+
+    @Test
+    void shouldRefuseAnEarlierResultIfTheCompilerIsUnavailable() throws IOException {
+        write("template.yaml", SAM);
+        write("src/app.js", "old");
+        write("src/app.ts", "new");
+        try (CodePacks packs = packs()) {
+            packs.pack(read());
+            assertHas(
+                    packs.problems().toString(),
+                    "npm is not on the PATH",
+                    "; --no-build deploys the files as they are");
+        }
+        try (CodePacks packs = packs("--no-build")) {
+            packs.pack(read());
+            assertEquals(List.of(), packs.problems());
+        }
+    }
+
+    /** Returns packs whose builds find no tool. */
+    private CodePacks packs(final String... options) {
+        return new CodePacks(
+                CommandLine.populateCommand(new BuildOptions(), options),
+                new Output(System.out, System.err),
+                Map.of("BERTH_BUILD_CACHE", scratch.resolve("cache").toString()));
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -164,7 +165,7 @@ class LocalCodeTest {
         new SourceTree(compiled("class Cart implements RequestHandler {}")).pack(all);
         Files.setLastModifiedTime(
                 Files.createFile(libs.resolve("a.jar")), FileTime.fromMillis(1_000));
-        Files.setLastModifiedTime(all, FileTime.fromMillis(2_000));
+        Files.setLastModifiedTime(all, FileTime.from(Instant.now()));
 
         assertEquals("java shop.Cart", entry(project, null));
     }
@@ -203,5 +204,16 @@ class LocalCodeTest {
             damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
             assertDoesNotThrow(() -> List.copyOf(ClassHead.of(damaged).parents()));
         }
+    }
+
+    @Test
+    void shouldRefuseAProjectWhoseJarIsOlderThanItsSources() throws IOException {
+        final Path project = tree("pom.xml:;target/a.jar:;src/main/java/A.java:");
+        Files.setLastModifiedTime(project.resolve("target/a.jar"), FileTime.fromMillis(0));
+
+        assertEquals(
+                project
+                        + ": the sources have changed since target/a.jar was built: build it again, or name that jar",
+                assertThrows(UserError.class, () -> entry(project, null)).getMessage());
     }
 }

@@ -32,11 +32,21 @@ final class Projects {
     private static final Path BUILT = Path.of(".aws-sam", "build", "template.yaml");
     private static final String CDK_SUFFIX = ".template.json";
 
+    /** The files that a build can reach outside its directory, as an import or a nested stack. */
+    private static final String SHARED_SOURCE =
+            "(?s).*(\\.([cm]?[jt]sx?|py|go|java|kt|rb|rs|lock)|/(package(-lock)?\\.json|requirements[^/]*\\.txt|[^/]*(template|lock)\\.ya?ml))";
+
     private Projects() {}
 
     static Path templateIn(final Path directory, final boolean rebuilds) {
         final Optional<Path> source = first(directory, SAM_NAMES);
         final Path built = directory.resolve(BUILT);
+        if (Files.isRegularFile(built)
+                && source.filter(one -> !isBuildable(one) && isOutdated(built, one)).isPresent()) {
+            throw new TemplateException(
+                    new Position(built, 0),
+                    "the sources have changed since this was built, and Berth cannot build them: run 'sam build', or name this file to deploy it as it is");
+        }
         if (Files.isRegularFile(built)
                 && source.filter(one -> isOutdated(built, one) || rebuilds && isBuildable(one))
                         .isEmpty()) {
@@ -53,7 +63,11 @@ final class Projects {
     private static boolean isOutdated(final Path built, final Path template) {
         // The sources of a build step are unknown.
         return isBuildable(template) && contentOf(template).at("/Metadata/Berth").isObject()
-                || sourcesOf(template).anyMatch(source -> SourceTimes.isOutdated(built, source));
+                || sourcesOf(template).anyMatch(source -> SourceTimes.isOutdated(built, source))
+                || SourceTimes.isOutdated(
+                        built,
+                        directoryOf(template),
+                        file -> file.toString().matches(SHARED_SOURCE));
     }
 
     private static JsonNode contentOf(final Path template) {
@@ -102,9 +116,7 @@ final class Projects {
         final Set<Path> paths = new LinkedHashSet<>(List.of(template));
         try {
             final JsonNode root = contentOf(template);
-            if (needsSam(root)) {
-                return Stream.of(template);
-            }
+
             final String shared = root.at("/Globals/Function/CodeUri").asText(".");
             for (final JsonNode resource : root.path("Resources")) {
                 final JsonNode properties = resource.path("Properties");
@@ -208,10 +220,10 @@ final class Projects {
                     new Omission(
                             new Position(template, 0),
                             "the sources",
-                            "Berth deploys the output of sam build, and cannot tell whether it is current: "
+                            "Berth deploys the output of sam build in their place"
                                     + (canRebuild
-                                            ? "to build the sources, give their directory and --rebuild"
-                                            : "run 'sam build' after each change"),
+                                            ? ": to build them, give their directory and --rebuild"
+                                            : ""),
                             false));
         }
         return omissions;

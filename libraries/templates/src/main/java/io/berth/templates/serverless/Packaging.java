@@ -115,17 +115,17 @@ final class Packaging {
         if (!plugin.isEmpty()
                 && module.isAbsent()
                 && Files.isRegularFile(built)
-                && !(BuildPlugins.canReplace(plugin)
-                        && (rebuilds || SourceTimes.isOutdated(built, root)))) {
+                && keeps(built, plugin, here)) {
             service.findings()
                     .note(
                             here,
                             "the sources of " + function.key(),
                             "the code is "
                                     + built
+                                    + ", which is newer than they are"
                                     + (BuildPlugins.canReplace(plugin)
-                                            ? ", which is newer than they are; Berth cannot tell whether it is current, and --rebuild builds them"
-                                            : ": run 'serverless package' again after each change"));
+                                            ? "; --rebuild builds them"
+                                            : ""));
             return new CodeSpec.Local(here.position(), built, null, BuildSettings.NONE);
         }
         final Path top = module.isAbsent() ? root : pathOf(module);
@@ -135,6 +135,23 @@ final class Packaging {
         final CodeSpec.Local whole =
                 directory(here, hasOwnPatterns ? own : null, layerFiles, build);
         return top.equals(root) ? whole : within(whole, top);
+    }
+
+    /**
+     * Returns whether the framework's zip is deployed, and refuses an outdated one that Berth
+     * cannot replace.
+     */
+    private boolean keeps(final Path zip, final String plugin, final Node function) {
+        // Plugins delete their temporary files after they have written the zip, but before this
+        // file.
+        final Path state = zip.resolveSibling("serverless-state.json");
+        final boolean isOutdated = SourceTimes.isOutdated(Files.exists(state) ? state : zip, root);
+        if (isOutdated && !BuildPlugins.canReplace(plugin)) {
+            throw function.error(
+                    "the sources have changed since %s was built, and Berth cannot run %s: run 'serverless package', or name the zip as package.artifact"
+                            .formatted(zip, plugin));
+        }
+        return !BuildPlugins.canReplace(plugin) || !rebuilds && !isOutdated;
     }
 
     /** The Python plugin applies the patterns to the whole service, and then keeps one module. */

@@ -11,10 +11,12 @@ import io.berth.templates.CodeSpec;
 import io.berth.templates.Inputs;
 import io.berth.templates.Plans;
 import io.berth.templates.TemplateException;
+import io.berth.testing.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -61,12 +63,12 @@ class ProjectsTest {
     }
 
     @Test
-    void shouldDoubtTheOutputOfSamBuildAndPassOverItForARebuildOrAStep() throws IOException {
+    void shouldNameTheOutputOfSamBuildAndPassOverItForARebuildOrAStep() throws IOException {
         final Path template = write("template.yml", Plans.FUNCTION, 10);
         final String step =
                 "Metadata: {Berth: {BuildCommand: make, BuildDirectory: .., Build: x}}\n";
         final Path built = write(BUILT, step + Plans.FUNCTION, 20);
-        assertTrue(read().omissions().get(0).reason().contains("cannot tell"));
+        assertTrue(read().omissions().get(0).reason().contains("--rebuild"));
         assertNull(read().step());
         assertEquals(template, Templates.find(template.getParent(), true));
 
@@ -76,31 +78,55 @@ class ProjectsTest {
         assertEquals(List.of("Build"), Plans.omitted(read(), true));
 
         write("template.yml", Plans.FUNCTION + "    Metadata: {BuildMethod: rust-cargolambda}", 10);
+        write(BUILT, Plans.FUNCTION, 20);
         assertEquals(built, Templates.find(template.getParent(), true));
     }
 
     @Test
-    void shouldKeepTheOutputOfSamBuildIfBerthCannotBuildTheSources() throws IOException {
+    void shouldRefuseTheOutdatedOutputOfSamBuildIfBerthCannotBuildTheSources() throws IOException {
         final String function = Plans.FUNCTION + "      CodeUri: src";
         write("template.yml", function + "\n    Metadata: {BuildMethod: rust-cargolambda}", 10);
         final Path built = write(BUILT, function, 20);
-        write("src/main.rs", "", 30);
-
         assertEquals(List.of(built), read().files());
+
+        write("src/main.rs", "", 30);
+        assertTrue(
+                assertThrows(TemplateException.class, this::read)
+                        .getMessage()
+                        .contains("run 'sam build', or name this file"));
+        assertEquals(built, Templates.find(built));
     }
 
-    @Test
-    void shouldIgnoreTheOutputOfSamBuildAfterASourceHasChanged() throws IOException {
+    @ParameterizedTest
+    @CsvSource({
+        "edit, src/lib/helper.py",
+        "edit, src/prompt.md",
+        "edit, shared/db.ts",
+        "delete, src/lib/helper.py",
+        "restore, src/lib/helper.py"
+    })
+    void shouldIgnoreTheOutputOfSamBuildAfterASourceHasChanged(
+            final String change, final String name) throws IOException {
         final String function = Plans.FUNCTION + "      CodeUri: src";
         final Path template = write("template.yml", function, 10);
-        final Path built = write(BUILT, function, 20);
-        write("src/app.py", "", 10);
+        final Path source = write(name, "", 10);
         write("src/README.md", "", 30);
         write("src/node_modules/a/index.js", "", 30);
+        final Path built = write(BUILT, function, 20);
         write("events/test.json", "", 30);
         assertEquals(List.of(built), read().files());
 
-        write("src/lib/helper.py", "", 30);
+        // File times advance only with each tick of the kernel's clock.
+        final long builtMs = ((FileTime) Files.getAttribute(built, "unix:ctime")).toMillis();
+        Eventually.await(
+                Duration.ofSeconds(10),
+                () -> "a tick has passed",
+                () -> System.currentTimeMillis() > builtMs + 20);
+        if (change.equals("delete")) {
+            Files.delete(source);
+        } else {
+            write(name, "changed", change.equals("edit") ? 30 : 5);
+        }
         assertEquals(List.of(template), read().files());
     }
 

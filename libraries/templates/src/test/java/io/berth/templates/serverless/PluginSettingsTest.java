@@ -1,11 +1,13 @@
 package io.berth.templates.serverless;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.templates.Application;
 import io.berth.templates.BuildSettings;
 import io.berth.templates.CodeSpec;
+import io.berth.templates.TemplateException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -121,9 +123,24 @@ class PluginSettingsTest {
         final Path zip = project.write(".serverless/shop.zip", "");
         assertTrue(zip.toFile().setLastModified(System.currentTimeMillis() + 600_000));
         assertEquals(zip, codeOf(python("", functions), 0).path());
-        assertTrue(python("", functions).omissions().toString().contains("cannot tell"));
+        assertTrue(python("", functions).omissions().toString().contains("--rebuild"));
 
         project.rebuilds = true;
         assertEquals(directory, codeOf(python("", functions), 0).path());
+    }
+
+    @Test
+    void shouldRefuseAnOutdatedZipOfAPluginThatBerthCannotReplace() {
+        final String service =
+                "plugins: [serverless-rust]\nfunctions: {f: {handler: f, runtime: provided.al2}}";
+        final Path zip = project.write(".serverless/shop.zip", "");
+        assertTrue(zip.toFile().setLastModified(System.currentTimeMillis() + 600_000));
+        assertEquals(zip, codeOf(project.read("", service), 0).path());
+
+        assertTrue(zip.toFile().setLastModified(0));
+        assertTrue(
+                assertThrows(TemplateException.class, () -> project.read("", service))
+                        .getMessage()
+                        .contains("cannot run serverless-rust: run 'serverless package'"));
     }
 }
