@@ -2,11 +2,17 @@ package io.berth.build;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** One way to build one piece of code. Creating a recipe runs nothing. */
 abstract class BuildRecipe {
+    /** A command that copies a secret by its name asks for it to be deployed. */
+    private static final Pattern COPY = Pattern.compile("\\b(?:cp|copyfiles|cpy) ([^\\n;&|]*)");
+
     final BuildRequest request;
     final SourceIndex index;
 
@@ -65,6 +71,29 @@ abstract class BuildRecipe {
      */
     boolean sharesCopy() {
         return false;
+    }
+
+    /** Returns the commands of the project that the build runs. */
+    String commands() throws IOException {
+        return "";
+    }
+
+    /** Returns the inputs that the build may read, but whose copies must not be in its result. */
+    final List<Path> secretsAmong(final Collection<Path> inputs) throws IOException {
+        final List<String> requests =
+                new ArrayList<>(
+                        request.selection() == null ? List.of() : request.selection().written());
+        COPY.matcher(commands())
+                .results()
+                .forEach(copy -> requests.addAll(List.of(copy.group(1).split("[\\s'\"]+"))));
+        final IgnoredSecrets rules = IgnoredSecrets.in(directory(), requests);
+        final List<Path> secrets = new ArrayList<>();
+        for (final Path file : inputs) {
+            if (rules.includes(file)) {
+                secrets.add(file);
+            }
+        }
+        return secrets;
     }
 
     /** Returns all that the result depends on, besides the inputs. It has no path of a machine. */

@@ -47,6 +47,9 @@ public record BuildRequest(
         Map<String, Path> namedInPackagesOf(Path directory) throws IOException;
 
         boolean keeps(String name);
+
+        /** Returns the patterns as they are written. */
+        List<String> written();
     }
 
     /** Returns a text that is equal for equal selections. */

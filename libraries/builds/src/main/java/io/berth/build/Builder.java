@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * Builds the code of one deployment. It assumes that the sources do not change meanwhile, and runs
@@ -206,6 +207,7 @@ public final class Builder {
         private final BuildRecipe recipe;
         private final String settings;
         private Inputs inputs;
+        private List<Path> secrets;
         private String distinction = "";
         private String key;
         private Archive result;
@@ -253,7 +255,8 @@ public final class Builder {
             if (key == null) {
                 final SourceIndex.Lookup<String> digest =
                         () -> index.digestOf(recipe.directory(), inputs.files());
-                key = keyOf(index.remembered(digest, "digest", inputs().name()));
+                secrets = recipe.secretsAmong(inputs().files());
+                key = keyOf(index.remembered(digest, "digest", inputs.name()));
                 result = isForced ? null : cache.find(key).orElse(null);
                 warnings = result == null ? warnings : cache.warningsOf(key);
             }
@@ -261,7 +264,10 @@ public final class Builder {
         }
 
         private String keyOf(final String digestOfFiles) {
-            return digestOf(settings + inputs.variables().digest() + digestOfFiles);
+            // The ignore files that name the secrets need not be among the inputs.
+            final List<Path> leftOut =
+                    secrets.stream().map(recipe.directory()::relativize).toList();
+            return digestOf(settings + inputs.variables().digest() + leftOut + digestOfFiles);
         }
 
         Archive run() throws IOException {
@@ -307,7 +313,15 @@ public final class Builder {
                 workspace.use(inputs.files(), inputs.variables());
                 workspace.once(BuildWorkspace.COPY, inputs.name(), () -> copyTo(workspace));
                 key = keyOf(copies.get(inputs.name()));
-                result = cache.store(key, recipe.run(workspace), workspace.warnings);
+                final Product product = recipe.run(workspace);
+                final Set<Path> others =
+                        inputs.files().stream()
+                                .filter(file -> !secrets.contains(file))
+                                .map(workspace::copyOf)
+                                .collect(Collectors.toSet());
+                IgnoredSecrets.noteOf(product.removeCopiesOf(secrets, others))
+                        .ifPresent(workspace.warnings::add);
+                result = cache.store(key, product, workspace.warnings);
                 warnings = cache.warningsOf(key);
             }
             hasRun = true;

@@ -52,7 +52,6 @@ record IgnoreRule(DockerIgnore pattern, boolean excludes) {
                                         Matcher.quoteReplacement(
                                                 '{' + one.group(1).replace('|', ',') + '}'));
         return expanded(written.toLowerCase(Locale.ROOT).replace("[!", "[^"))
-                .limit(MAX_CHOICES)
                 .flatMap(glob -> ofGlob(glob, excludes != isReversed));
     }
 
@@ -67,11 +66,20 @@ record IgnoreRule(DockerIgnore pattern, boolean excludes) {
         }
     }
 
-    private static Stream<String> expanded(final String glob) {
+    /** Returns the patterns that one with braces stands for. */
+    static Stream<String> expanded(final String glob) {
+        List<String> all = List.of(glob);
+        while (all.stream().anyMatch(CHOICE.asMatchPredicate())) {
+            all = all.stream().flatMap(IgnoreRule::choicesOf).limit(MAX_CHOICES).toList();
+        }
+        return all.stream();
+    }
+
+    private static Stream<String> choicesOf(final String glob) {
         final Matcher choice = CHOICE.matcher(glob);
         return choice.matches()
                 ? Stream.of(choice.group(2).split(",", -1))
-                        .flatMap(one -> expanded(choice.group(1) + one + choice.group(3)))
+                        .map(one -> choice.group(1) + one + choice.group(3))
                 : Stream.of(glob);
     }
 

@@ -1,94 +1,204 @@
 package io.berth.build;
 
+import io.berth.code.SourceTree;
 import io.berth.code.Utf8Paths;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Finds the {@code .env} files and keys that are deployed although an ignore file lists them. SAM
- * or the Serverless Framework would deploy them too, and a function may need them, so they stay.
+ * Finds the secrets that would be deployed by accident: logins of registries, and the {@code .env}
+ * files, keys and credentials that an ignore file lists. Other ignored files stay, because they are
+ * usually generated code. Not thread safe.
  */
 public final class IgnoredSecrets {
     private static final int SHOWN = 3;
+    private static final String GIT_IGNORE = ".gitignore";
+    private static final String NPM_IGNORE = ".npmignore";
+    private static final Pattern LOGINS =
+            Pattern.compile("\\.(npmrc|yarnrc|yarnrc\\.yml|netrc|pypirc|git-credentials)");
+    private static final Pattern KEYS =
+            Pattern.compile(
+                    "(?is)\\.env[._-].*|.*\\.(env|envrc|pem|p8|p12|pfx|tfvars|tfstate(\\.backup)?)|\\.pgpass|\\.dev\\.vars|id_(rsa|dsa|ecdsa|ed25519)");
+
+    /** Libraries have files and directories with these names too. */
+    private static final Pattern AMBIGUOUS =
+            Pattern.compile(
+                    "(?is)\\.?secrets?|credentials|\\.ssh|\\.aws|.*\\.(key|jks|keystore)"
+                            + "|(.*[._-])?(env|secrets?|credentials|service[_-]?account(key)?)([._-].*)?\\.(json|ya?ml|toml|ini|properties)");
 
     private final Map<Path, List<IgnoreRule>> rules = new HashMap<>();
+    private final SourceIndex index = new SourceIndex(null);
     private final Path root;
+    private final List<IgnoreRule> requested;
 
-    private IgnoredSecrets(final Path root) {
-        this.root = root;
+    /**
+     * @param root the directory of the code.
+     * @param requests patterns and paths by which the project asks for files. One counts only if it
+     *     names secrets, as {@code .env*} does and {@code config/**} does not.
+     */
+    IgnoredSecrets(final Path root, final Collection<String> requests) {
+        this.root = root.toAbsolutePath().normalize();
+        requested =
+                requests.stream()
+                        .filter(pattern -> !pattern.startsWith("!"))
+                        .flatMap(IgnoreRule::expanded)
+                        .map(pattern -> pattern.replaceFirst("/[*/]*$", ""))
+                        .map(pattern -> pattern.substring(pattern.lastIndexOf('/') + 1))
+                        .filter(part -> isSecretName(part.replace("*", "")))
+                        .flatMap(part -> IgnoreRule.of(part, false))
+                        .toList();
     }
 
-    /** {@code names} are those in the zip that was made of the directory {@code root}. */
-    public static Optional<String> warningOf(final Path root, final List<String> names)
+    /** Returns the rules for code in a directory, which a template's patterns may select. */
+    public static IgnoredSecrets in(final Path directory, final List<String> patterns)
             throws IOException {
-        final IgnoredSecrets search = new IgnoredSecrets(root.toAbsolutePath().normalize());
-        final List<String> found = new ArrayList<>();
-        for (final String name : names) {
-            if (search.isSecret(name) && search.isListed(search.fileOf(name))) {
-                found.add(name);
-            }
-        }
-        if (found.isEmpty()) {
+        final List<String> requests = new ArrayList<>(patterns);
+        SourceIndex.readManifest(directory)
+                .path("files")
+                .forEach(one -> requests.add(one.asText()));
+        return new IgnoredSecrets(directory, requests);
+    }
+
+    /** Removes the secrets from a tree of the directory, and returns the line that names them. */
+    public Optional<String> removeFrom(final SourceTree tree) throws IOException {
+        // A file that is given as the code has been asked for.
+        if (!Files.isDirectory(root)) {
             return Optional.empty();
         }
-        final String shown = String.join(", ", found.subList(0, Math.min(SHOWN, found.size())));
-        return Optional.of(
-                "an ignore file lists %s%s, but such files are deployed: move secrets out of %s"
-                        .formatted(shown, found.size() > SHOWN ? " and others" : "", root));
-    }
-
-    private Path fileOf(final String name) {
-        return root.resolve(Utf8Paths.of(name));
-    }
-
-    private boolean isSecret(final String name) throws IOException {
-        if (('/' + name).contains('/' + NodeProject.MODULES + '/')) {
-            return false;
+        final List<String> found = new ArrayList<>();
+        for (final Map.Entry<String, Path> one : tree.files().entrySet()) {
+            final Path own = root.resolve(Utf8Paths.of(one.getKey()));
+            if (includes(Files.exists(own) ? own : one.getValue())) {
+                found.add(one.getKey());
+            }
         }
-        if (name.endsWith(".pem") || name.endsWith(".key")) {
-            return SourceIndex.text(fileOf(name)).contains("PRIVATE KEY");
-        }
-        return (name.endsWith(".envrc") || NpmIgnore.ENV_FILE.matcher(name).matches())
-                && Files.isRegularFile(fileOf(name));
+        tree.without(Set.copyOf(found)::contains);
+        return noteOf(found);
     }
 
-    /** A rule that ignores the whole code directory, such as a build's output, does not count. */
-    private boolean isListed(final Path file) throws IOException {
-        for (final Path directory : SourceIndex.upwards(file.getParent())) {
-            final List<IgnoreRule> own = rulesIn(directory);
-            for (int i = own.size() - 1; i >= 0; i--) {
-                final IgnoreRule rule = own.get(i);
-                if (rule.matches(nameOf(file, directory))) {
-                    return rule.excludes()
-                            && !(root.startsWith(directory)
-                                    && rule.matches(nameOf(root.resolve("any"), directory)));
-                }
+    /** Returns the line about files that a zip lacks. Code has no use for a registry's login. */
+    static Optional<String> noteOf(final List<String> names) {
+        return noteOf(
+                names.stream().filter(name -> !isLogin(Utf8Paths.of(name))).toList(), NPM_IGNORE);
+    }
+
+    /** {@code ignoreFile} is where the user can ask for them. */
+    static Optional<String> noteOf(final List<String> names, final String ignoreFile) {
+        final List<String> shown = names.stream().sorted().toList();
+        return shown.stream()
+                .findFirst()
+                .map(
+                        first ->
+                                "an ignore file lists %s%s, so Berth leaves such secrets out: if the code reads one, add a line such as '!%s' to the project's %s"
+                                        .formatted(
+                                                String.join(
+                                                        ", ",
+                                                        shown.subList(
+                                                                0, Math.min(SHOWN, shown.size()))),
+                                                shown.size() > SHOWN ? " and others" : "",
+                                                first.substring(first.lastIndexOf('/') + 1),
+                                                ignoreFile));
+    }
+
+    static boolean isSecretName(final String name) {
+        return Stream.of(LOGINS, KEYS, AMBIGUOUS).anyMatch(names -> names.matcher(name).matches());
+    }
+
+    private static boolean isLogin(final Path file) {
+        return LOGINS.matcher(file.getFileName().toString()).matches();
+    }
+
+    /** Returns whether a file must not be deployed. Its path is absolute. */
+    boolean includes(final Path file) throws IOException {
+        return isSecret(file)
+                && verdictOf(file, NPM_IGNORE).orElse(isLogin(file) || isIgnoredByGit(file));
+    }
+
+    /**
+     * Like {@link #includes}, but the build of an image may need a registry's committed settings.
+     */
+    boolean isIgnored(final Path file) throws IOException {
+        return isSecret(file) && isIgnoredByGit(file) && verdictOf(file, NPM_IGNORE).orElse(true);
+    }
+
+    private boolean isSecret(final Path file) throws IOException {
+        final String name = root.relativize(file).toString();
+        return !name.contains(NodeProject.MODULES + '/')
+                && looksSecret(file)
+                && Files.isRegularFile(file)
+                && requested.stream().noneMatch(rule -> rule.matches(name));
+    }
+
+    private boolean looksSecret(final Path file) throws IOException {
+        final String name = file.getFileName().toString();
+        if (name.matches("(?s).*\\.(pem|key)") && SourceIndex.text(file).contains("PRIVATE KEY")) {
+            return true;
+        }
+        if (isLogin(file) || KEYS.matcher(name).matches()) {
+            // Any other such file has only certificates.
+            return !name.endsWith(".pem");
+        }
+        // An ambiguous name counts if a rule singles it out, and not among installed packages.
+        for (Path up = file; up != null && !root.startsWith(up); up = up.getParent()) {
+            if (AMBIGUOUS.matcher(up.getFileName().toString()).matches()
+                    && !ignoresAllIn(up.getParent())
+                    && (up.equals(file) || ignoresAllIn(up))) {
+                return true;
             }
         }
         return false;
     }
 
-    private static String nameOf(final Path file, final Path directory) {
-        return directory.relativize(file).toString().replace(File.separatorChar, '/');
+    private boolean ignoresAllIn(final Path directory) throws IOException {
+        return verdictOf(directory.resolve("any"), GIT_IGNORE).orElse(false);
     }
 
-    private List<IgnoreRule> rulesIn(final Path directory) throws IOException {
-        if (!rules.containsKey(directory)) {
-            final List<IgnoreRule> own = new ArrayList<>();
-            for (final String name : List.of(".gitignore", ".npmignore")) {
-                if (Files.isReadable(directory.resolve(name))) {
-                    own.addAll(IgnoreRule.in(directory.resolve(name)));
-                }
+    /** Git also has the user's own lists, such as {@code .git/info/exclude}. */
+    private boolean isIgnoredByGit(final Path file) throws IOException {
+        return !index.isCommitted(file)
+                && verdictOf(file, GIT_IGNORE)
+                        .orElseGet(() -> asksGit(file) && !asksGit(root.resolve("any")));
+    }
+
+    private boolean asksGit(final Path file) {
+        return !SourceIndex.git(root, "check-ignore", "--", file.toString()).isEmpty();
+    }
+
+    /**
+     * Returns whether the nearest rule for a file excludes it. One that excludes the whole code
+     * directory, such as a build's output, does not count.
+     */
+    private Optional<Boolean> verdictOf(final Path file, final String ignoreFile)
+            throws IOException {
+        for (final Path directory : SourceIndex.upwards(file.getParent())) {
+            final Path list = directory.resolve(ignoreFile);
+            if (!rules.containsKey(list)) {
+                rules.put(list, Files.isReadable(list) ? IgnoreRule.in(list) : List.of());
             }
-            rules.put(directory, own);
+            final String anyCode = directory.relativize(root.resolve("any")).toString();
+            final Optional<IgnoreRule> last =
+                    rules.get(list).stream()
+                            .filter(rule -> rule.matches(directory.relativize(file).toString()))
+                            .filter(
+                                    rule ->
+                                            directory.equals(root)
+                                                    || !root.startsWith(directory)
+                                                    || !rule.matches(anyCode))
+                            .reduce((first, second) -> second);
+            if (last.isPresent()) {
+                return Optional.of(last.get().excludes());
+            }
         }
-        return rules.get(directory);
+        return Optional.empty();
     }
 }

@@ -60,6 +60,11 @@ public final class ImageBuild {
         return isForced ? Optional.empty() : cache.findImage(key, architecture);
     }
 
+    /** Returns what the user should know about the image. */
+    public Optional<String> warning() {
+        return context.warning();
+    }
+
     /** Throws {@link BuildFailure} if there is no tool. It runs no program. */
     public void check() {
         ImageTool.installed(tools);

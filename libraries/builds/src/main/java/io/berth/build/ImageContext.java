@@ -34,6 +34,8 @@ public final class ImageContext {
     private final CodeSpec.Dockerfile source;
     private final DockerIgnore ignore;
     private final Set<String> wordsOfDockerfile;
+    private final IgnoredSecrets secrets;
+    private final List<String> leftOut = new ArrayList<>();
 
     /** Relative paths, each after its directory. */
     private final SortedSet<Path> entries = new TreeSet<>();
@@ -56,9 +58,11 @@ public final class ImageContext {
                                 IGNORE_FILES.stream().map(source.context()::resolve))
                         .filter(Files::isRegularFile)
                         .findFirst();
-        ignore = new DockerIgnore(ignoreFile.isEmpty() ? "" : SourceIndex.text(ignoreFile.get()));
+        final String patterns = ignoreFile.isEmpty() ? "" : SourceIndex.text(ignoreFile.get());
+        ignore = new DockerIgnore(patterns);
         wordsOfDockerfile =
                 SourceIndex.text(source.file())
+                        .replaceAll("\\\\\\h*\\R", " ")
                         .lines()
                         .filter(
                                 line ->
@@ -66,7 +70,17 @@ public final class ImageContext {
                                                 && !line.contains("from="))
                         .flatMap(line -> Stream.of(line.split("[\\s/=,\"]+")))
                         .collect(Collectors.toSet());
+        final List<String> requests = new ArrayList<>(wordsOfDockerfile);
+        patterns.lines()
+                .filter(line -> line.startsWith("!"))
+                .forEach(line -> requests.add(line.substring(1).strip()));
+        secrets = new IgnoredSecrets(source.context(), requests);
         walk(source.context());
+    }
+
+    /** Returns the line about the secrets that {@code COPY . .} would otherwise have taken. */
+    Optional<String> warning() {
+        return IgnoredSecrets.noteOf(leftOut, IGNORE_FILES.get(0));
     }
 
     private void walk(final Path directory) throws IOException {
@@ -77,7 +91,9 @@ public final class ImageContext {
                 continue;
             }
             final boolean isExcluded = ignore.excludes(entry.toString());
-            if (!isExcluded && !attributesOf(child).isOther()) {
+            if (!isExcluded && secrets.isIgnored(child.toAbsolutePath().normalize())) {
+                leftOut.add(entry.toString());
+            } else if (!isExcluded && !attributesOf(child).isOther()) {
                 entries.add(entry);
             } else if (isExcluded && wordsOfDockerfile.contains(child.getFileName().toString())) {
                 ignoredInputs.add(entry);

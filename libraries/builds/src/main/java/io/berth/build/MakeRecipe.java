@@ -89,6 +89,11 @@ final class MakeRecipe extends BuildRecipe {
     }
 
     @Override
+    String commands() throws IOException {
+        return SourceIndex.text(makefile);
+    }
+
+    @Override
     List<Object> settings() {
         return List.of(
                 target,

@@ -1,5 +1,6 @@
 package io.berth.build;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.code.FileTrees;
 import io.berth.templates.SourceTimes;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Installs a project's packages, and runs its build script if that must make the handler. */
 final class NodeRecipe extends BuildRecipe {
@@ -172,6 +174,17 @@ final class NodeRecipe extends BuildRecipe {
     @Override
     boolean skipsExcluded() throws IOException {
         return request.selection() != null && !runsScript && project.readsOnlyManifests();
+    }
+
+    @Override
+    String commands() throws IOException {
+        return runsScript
+                ? index.manifestOf(project.directory)
+                        .path("scripts")
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .collect(Collectors.joining("\n"))
+                : "";
     }
 
     @Override

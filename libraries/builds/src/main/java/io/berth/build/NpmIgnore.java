@@ -24,7 +24,8 @@ import java.util.regex.Pattern;
 public final class NpmIgnore {
     private static final Pattern CREDENTIALS =
             Pattern.compile("(?s)(.*/)?\\.(npmrc|yarnrc|yarnrc\\.yml)");
-    static final Pattern ENV_FILE = Pattern.compile("(?s)(.*/)?(\\.env\\.[^/]*|[^/]*\\.env)");
+    private static final Pattern ENV_FILE =
+            Pattern.compile("(?s)(.*/)?(\\.env\\.[^/]*|[^/]*\\.env)");
 
     /** How much is left out. Each includes those before it. */
     private enum Scope {

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -31,6 +33,31 @@ final class Product {
     /** Adds all files below a directory, if it exists. */
     Product addTree(final String prefix, final Path directory) throws IOException {
         return add(prefix, FileListing.of(directory, any -> false));
+    }
+
+    /**
+     * Removes the copies of secrets, and returns their names. A finished zip stays as it is.
+     *
+     * @param others files that stay even if they are equal to a secret.
+     */
+    List<String> removeCopiesOf(final List<Path> secrets, final Set<Path> others)
+            throws IOException {
+        final List<String> names = new ArrayList<>();
+        for (final Path secret : secrets) {
+            // A file such as secrets/__init__.py is known only by its directory.
+            final int parts = IgnoredSecrets.isSecretName(secret.getFileName().toString()) ? 1 : 2;
+            final Path end = secret.subpath(secret.getNameCount() - parts, secret.getNameCount());
+            for (final Map.Entry<String, Path> file : files.entrySet()) {
+                final Path copy = file.getValue();
+                if (copy.endsWith(end)
+                        && !others.contains(copy)
+                        && Files.mismatch(secret, copy) < 0) {
+                    names.add(file.getKey());
+                }
+            }
+            names.forEach(files::remove);
+        }
+        return names;
     }
 
     Archive pack(final Path target) throws IOException {

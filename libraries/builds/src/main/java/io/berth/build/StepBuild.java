@@ -45,6 +45,13 @@ public final class StepBuild implements AutoCloseable {
                 }
             }
         }
+        // The functions are packed from the copy, which must show what the project ignores.
+        for (final Path up : SourceIndex.upwards(step.directory())) {
+            Stream.of(".gitignore", ".npmignore")
+                    .map(up::resolve)
+                    .filter(Files::isRegularFile)
+                    .forEach(inputs::add);
+        }
         key = index.digestOf(step.directory(), inputs) + Builder.FORMAT + step.command();
         final BuildVariables variables = BuildVariables.of(tools, inputs, step.command());
         workspace =

@@ -73,6 +73,23 @@ class BuilderTest {
     }
 
     @Test
+    void shouldLetABuildReadAnIgnoredSecretButDeployItOnlyOnRequest() throws Exception {
+        project.write("fn/.env", "PASSWORD=dummy");
+        final String copy =
+                "cp -R . \"$(ARTIFACTS_DIR)\"; grep -c PASS .env > \"$(ARTIFACTS_DIR)/bootstrap\"";
+        recipe(copy);
+        assertTrue(project.build(request).names().contains(".env"));
+
+        project.write(".gitignore", ".env");
+        assertFalse(project.build(request).names().contains(".env"));
+        assertEquals("1", built());
+        assertEquals(2, project.warnings.stream().filter(line -> line.contains("'!.env'")).count());
+
+        recipe(copy + "; cp .env \"$(ARTIFACTS_DIR)\"");
+        assertTrue(project.build(request).names().contains(".env"));
+    }
+
+    @Test
     void shouldFindTheResultOfAnotherClone() throws Exception {
         final String digest = project.build(request).digest();
         Files.move(project.root.resolve("fn"), project.root.resolve("clone"));

@@ -93,6 +93,23 @@ class ImageBuildTest {
         assertTrue(builds());
     }
 
+    @ParameterizedTest
+    @CsvSource({"a.txt, '', false", "Dockerfile, COPY .env /, true", ".dockerignore, !.env, true"})
+    void shouldShowAnIgnoredSecretToTheBuildOnlyOnRequest(
+            final String file, final String line, final boolean isSeen) throws IOException {
+        offer("docker", "");
+        project.write(".gitignore", ".env");
+        project.write(".env", "");
+        project.write(".npmrc", "");
+        project.write(file, line);
+
+        assertTrue(builds());
+        final List<String> seen = Files.readAllLines(dir.resolve("seen"));
+        assertEquals(isSeen, seen.contains(".env"));
+        assertTrue(seen.contains(".npmrc"));
+        assertEquals(isSeen, new ImageContext(source()).warning().isEmpty());
+    }
+
     @Test
     void shouldLoadTheResultOfAnotherBuilderUnderANewTag() throws IOException {
         offer("docker", "test $1 = rmi && echo $2 >'%s/removed'".formatted(dir));

@@ -167,8 +167,16 @@ public final class SourceTree {
                         && Files.isDirectory(directory.resolve("node-0"));
     }
 
+    /** Returns the files and links by their names in the zip. */
+    public Map<String, Path> files() {
+        final Map<String, Path> files = new TreeMap<>();
+        sources.forEach((name, source) -> files.put(name, source.path()));
+        files.keySet().removeIf(name -> name.endsWith("/"));
+        return files;
+    }
+
     /**
-     * Removes the entries with these names from this tree. A directory's name ends with a slash.
+     * * Removes the entries with these names from this tree. A directory's name ends with a slash.
      */
     public SourceTree without(final Predicate<String> isExcluded) {
         sources.keySet().removeIf(isExcluded);

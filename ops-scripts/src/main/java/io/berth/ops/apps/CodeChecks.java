@@ -1,6 +1,5 @@
 package io.berth.ops.apps;
 
-import io.berth.build.IgnoredSecrets;
 import io.berth.code.Archive;
 import io.berth.code.BadCode;
 import io.berth.code.FunctionRuntime;
@@ -66,9 +65,7 @@ final class CodeChecks {
                                 .formatted(function.name(), function.handler()));
             }
         }
-        if (function.code() instanceof CodeSpec.Local local) {
-            IgnoredSecrets.warningOf(local.path(), names).ifPresent(warnings::add);
-        }
+
         return warnings;
     }
 

@@ -2,6 +2,7 @@ package io.berth.ops.apps;
 
 import io.berth.build.BuildRequest;
 import io.berth.build.Builder;
+import io.berth.build.IgnoredSecrets;
 import io.berth.build.NpmIgnore;
 import io.berth.catalog.WorkerLabels;
 import io.berth.code.Archive;
@@ -50,6 +51,10 @@ final class CodePacks implements AutoCloseable {
     private final Map<String, Archive> layers = new HashMap<>();
     private final Set<String> problems = new LinkedHashSet<>();
     private final Set<String> warnings = new LinkedHashSet<>();
+
+    /** These warnings last as long as the zips, which are packed only once. */
+    private final Set<String> leftOutSecrets = new LinkedHashSet<>();
+
     private final Set<String> withoutHandler = new HashSet<>();
     private final List<String> unchecked = new ArrayList<>();
     private final LocalBuilds builds;
@@ -331,8 +336,10 @@ final class CodePacks implements AutoCloseable {
     }
 
     List<String> warnings() {
-        return Stream.concat(builds.warnings().stream(), warnings.stream())
+        return Stream.of(builds.warnings(), leftOutSecrets, warnings)
+                .flatMap(Collection::stream)
                 .map(builds::reworded)
+                .distinct()
                 .toList();
     }
 
@@ -444,11 +451,14 @@ final class CodePacks implements AutoCloseable {
                                     : CodeChecks.howToBuild(code, mayBuild)));
         }
         final Path path = pathOf(code, isJava);
-        return LocalCode.isZip(path)
-                ? Archive.of(path)
-                : treeOf(code, path)
-                        .without(ignored::excludes)
-                        .pack(newDirectory().resolve("code.zip"));
+        if (LocalCode.isZip(path)) {
+            return Archive.of(path);
+        }
+        final SourceTree tree = treeOf(code, path).without(ignored::excludes);
+        IgnoredSecrets.in(path, code.rules() == null ? List.of() : code.rules().patterns())
+                .removeFrom(tree)
+                .ifPresent(leftOutSecrets::add);
+        return tree.pack(newDirectory().resolve("code.zip"));
     }
 
     private Archive pack(final CodeSpec.Inline code) throws IOException {

@@ -65,6 +65,11 @@ final class RuleSelection implements BuildRequest.Selection {
     }
 
     @Override
+    public List<String> written() {
+        return rules.patterns();
+    }
+
+    @Override
     public String toString() {
         return List.of(rules.excludes(), rules.patterns()).toString();
     }

@@ -230,6 +230,7 @@ public final class LocalBuilds implements AutoCloseable {
             final CodeSpec.Dockerfile source, final String architecture, final boolean mayRun)
             throws IOException {
         final ImageBuild build = builder.jobFor(source, architecture);
+        build.warning().ifPresent(warnings::add);
         final Optional<ResolvedImage> cached = build.cached();
         if (cached.isPresent() || options.isOff()) {
             imageStates.put(build, cached.isPresent() ? "unchanged" : "skipped");

@@ -1,5 +1,6 @@
 package io.berth.ops.code;
 
+import io.berth.build.IgnoredSecrets;
 import io.berth.build.JavaRecipe;
 import io.berth.code.Archive;
 import io.berth.code.BadCode;
@@ -122,7 +123,7 @@ public final class LocalCode implements AutoCloseable {
                                 + ", so that directory is used as the code");
             }
         } else {
-            archive = new SourceTree(path).pack(zip);
+            archive = pack(path, zip, notes);
         }
         entry = EntryPoints.complete(given, archive);
         if (hasLayers && !entry.isIn(archive.names())) {
@@ -138,6 +139,17 @@ public final class LocalCode implements AutoCloseable {
                                     + entry
                                     + ": the function may not start"));
         }
+    }
+
+    /** Packs a directory or a single file, without the secrets that nobody has asked for. */
+    public static Archive pack(final Path path, final Path zip, final Consumer<String> notes)
+            throws IOException {
+        final SourceTree tree = new SourceTree(path);
+        IgnoredSecrets.in(path, List.of())
+                .removeFrom(tree)
+                .map(PlainText::printable)
+                .ifPresent(notes);
+        return tree.pack(zip);
     }
 
     /** Whether the path is a zip or jar. Throws {@link BadCode} for a file that cannot be code. */

@@ -3,15 +3,16 @@ package io.berth.ops.layers;
 import io.berth.code.Archive;
 import io.berth.code.BadCode;
 import io.berth.code.FileTrees;
-import io.berth.code.SourceTree;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
+import io.berth.ops.code.LocalCode;
 import io.berth.text.PlainText;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** A local directory or zip as the archive of a layer, which is valid until closed. */
@@ -26,9 +27,9 @@ public final class LayerFiles implements AutoCloseable {
     /**
      * @throws UserError if the path is not usable as a layer.
      */
-    LayerFiles(final Path path) {
+    LayerFiles(final Path path, final Consumer<String> notes) {
         try {
-            archive = Files.isDirectory(path) ? pack(path) : Archive.of(path);
+            archive = Files.isDirectory(path) ? pack(path, notes) : Archive.of(path);
         } catch (final IOException | BadCode ex) {
             close();
             final Object file = ex instanceof FileSystemException known ? known.getFile() : path;
@@ -36,7 +37,7 @@ public final class LayerFiles implements AutoCloseable {
         }
     }
 
-    private Archive pack(final Path directory) throws IOException {
+    private Archive pack(final Path directory, final Consumer<String> notes) throws IOException {
         if (Files.exists(directory.resolve("python/pyvenv.cfg"))) {
             throw new BadCode(
                     "python is a virtual environment, which works only on this machine: fill the directory with 'pip install --target python'");
@@ -46,7 +47,7 @@ public final class LayerFiles implements AutoCloseable {
         // Clean up after Ctrl-C. The JVM deletes these in reverse order.
         scratch.toFile().deleteOnExit();
         zip.toFile().deleteOnExit();
-        return new SourceTree(directory).pack(zip);
+        return LocalCode.pack(directory, zip, notes);
     }
 
     Archive archive() {

@@ -128,7 +128,7 @@ public final class LayersCommand {
                                 + "'");
             }
             final Details details = details();
-            try (LayerFiles files = new LayerFiles(code)) {
+            try (LayerFiles files = new LayerFiles(code, output::warn)) {
                 LayerFiles.warning(files.archive())
                         .ifPresent(line -> output.tell("warning: " + line));
                 nameCell(connection.name());

@@ -25,11 +25,6 @@ enum BuildDifference {
                                     "(task|opt/python)/\\.(lock|completed_requirements)")),
     BYTECODE(entry -> entry.isOmitted(".*/__pycache__/.*\\.pyc")),
     PYTHON_COMMANDS(entry -> entry.isAdded("task/bin/cli") || entry.isChanged("task/bin/cli")),
-    ENV_FILE(
-            entry ->
-                    entry.isFrom("python_pip")
-                            && entry.isAdded("task/\\.env")
-                            && entry.output().contains("an ignore file lists .env")),
 
     MARKERS_OF_PIP(
             entry ->

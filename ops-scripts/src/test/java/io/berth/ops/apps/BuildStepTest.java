@@ -127,6 +127,13 @@ class BuildStepTest {
     }
 
     @Test
+    void shouldLeaveOutAnIgnoredSecretThatTheStepHasCopiedWithTheCode() throws IOException {
+        write(".gitignore", ".env\ndist/");
+        write("src/a/.env", "secret");
+        assertEquals("[{app.js=a1}, {app.js=b1}]", deploy());
+    }
+
+    @Test
     void shouldRunAgainWithOtherVariables() throws IOException {
         write("build.sh", "mkdir dist; cp -r src/* dist; printf $STAGE > dist/a/app.js");
         for (final String name : List.of("staging", "production")) {

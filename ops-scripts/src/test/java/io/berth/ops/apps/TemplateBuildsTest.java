@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -383,8 +384,8 @@ class TemplateBuildsTest implements BuildProgress {
                 "src/.npmignore|*.pem|",
                 ".gitignore|logs,.~e~n~v~,~|.env"
             })
-    void shouldWarnOfIgnoredSecretsThatAreDeployed(
-            final String ignoreFile, final String patterns, final String deployed)
+    void shouldLeaveOutIgnoredSecrets(
+            final String ignoreFile, final String patterns, final String leftOut)
             throws IOException {
         write(
                 "template.yaml",
@@ -400,8 +401,36 @@ class TemplateBuildsTest implements BuildProgress {
                 new CodePacks(new BuildOptions(), new Output(System.out, System.err))) {
             packs.pack(read());
             assertEquals(
-                    deployed == null ? List.of() : List.of("an ignore file lists " + deployed),
-                    packs.warnings().stream().map(line -> line.split(", but ")[0]).toList());
+                    leftOut == null ? List.of() : List.of("an ignore file lists " + leftOut),
+                    packs.warnings().stream().map(line -> line.split(", so ")[0]).toList());
+            final List<String> names = packs.archivesOf(read().functions().get(0)).get(0).names();
+            assertEquals(!".env".equals(leftOut), names.contains(".env"));
+            assertEquals(!patterns.contains("pem"), names.contains("id.pem"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"[]|false", "['**']|false", "[.env]|true", "['.{env,other}*']|true"})
+    void shouldDeployAnIgnoredSecretOfAServiceOnlyIfAPatternNamesIt(
+            final String patterns, final boolean isDeployed) throws IOException {
+        write("serverless.yml", SERVICE + "package:\n  patterns: " + patterns);
+        write(".gitignore", ".env");
+        for (final String name : List.of(".env", ".npmrc", "src/a.js", "src/b.js")) {
+            write(name, "");
+        }
+        final List<List<String>> results = new ArrayList<>();
+        try (CodePacks packs = packs()) {
+            packs.pack(read());
+            results.add(packs.archivesOf(read().functions().get(0)).get(0).names());
+        }
+        write("package.json", "{\"dependencies\": {\"inside\": \"1\"}}");
+        results.add(firstJob().orElseThrow().run().names());
+
+        for (final List<String> names : results) {
+            assertEquals(isDeployed, names.contains(".env"));
+            assertFalse(names.contains(".npmrc"));
         }
     }
 }

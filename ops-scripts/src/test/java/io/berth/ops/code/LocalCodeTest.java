@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.code.Archive;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.SourceTree;
 import io.berth.errors.UserError;
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -215,5 +217,52 @@ class LocalCodeTest {
                 project
                         + ": the sources have changed since target/a.jar was built: build it again, or name that jar",
                 assertThrows(UserError.class, () -> entry(project, null)).getMessage());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                ".gitignore:.env;.env: | .env | false",
+                ".gitignore:.env*^~;conf/.env.local: | conf/.env.local | false",
+                ".gitignore:.env;.env:;.npmignore:!.env | .env | true",
+                "conf/.gitignore:.env;conf/.env:;.npmignore:!.env | conf/.env | true",
+                ".env: | .env | true",
+                ".npmrc: | .npmrc | false",
+                ".netrc: | .netrc | false",
+                ".gitignore:certs/;certs/a.pem:BEGIN PRIVATE KEY | certs/a.pem | false",
+                ".gitignore:*.pem;authority.pem:BEGIN CERTIFICATE | authority.pem | true",
+                ".gitignore:*.key;staging.key: | staging.key | false",
+                ".gitignore:*.json;service-account.json: | service-account.json | false",
+                ".gitignore:*.json;generated.json: | generated.json | true",
+                ".gitignore:secrets/;secrets/db.txt: | secrets/db.txt | false",
+                ".gitignore:*.js;secrets/read.js: | secrets/read.js | true",
+                ".gitignore:vendor/;vendor/vault/secrets/a.py: | vendor/vault/secrets/a.py | true",
+                ".gitignore:vendor/;vendor/sdk/credentials.json: | vendor/sdk/credentials.json | true"
+            })
+    void shouldLeaveOutOnlyTheSecretsThatNobodyHasAskedFor(
+            final String files, final String name, final boolean isPacked) throws IOException {
+        final Archive archive =
+                LocalCode.pack(tree("app.py:;" + files), dir.resolve("code.zip"), notes::add);
+
+        assertEquals(isPacked, archive.names().contains(name));
+        assertEquals(
+                !isPacked && !name.endsWith("rc"),
+                notes.toString().contains("lists " + name + ", so Berth leaves"));
+    }
+
+    @Test
+    void shouldIgnoreWhatGitItselfIgnores() throws IOException {
+        final Path project =
+                tree(
+                        "app.py:def handler(e, c):;.gitignore:.env.*;.env.defaults:;.env.local:;own.env:");
+        Program.of("git", "init").in(project).ok();
+        Program.of("git", "add", "--force", ".env.defaults").in(project).ok();
+        tree(".git/info/exclude:own.env");
+
+        try (LocalCode code =
+                LocalCode.of(project, new EntryPoint(null, null), false, notes::add)) {
+            assertEquals(List.of(".env.defaults", ".gitignore", "app.py"), code.archive().names());
+        }
     }
 }

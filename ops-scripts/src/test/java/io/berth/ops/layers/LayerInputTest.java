@@ -9,6 +9,7 @@ import io.berth.errors.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LayerInputTest {
     @TempDir private Path dir;
+    private final List<String> notes = new ArrayList<>();
 
     @Test
     void shouldReadEveryFormOfAName() {
@@ -36,9 +38,9 @@ class LayerInputTest {
     void shouldPackADirectoryOrTakeAZipAndWarnOfAMissingLevel() throws IOException {
         Files.writeString(Files.createDirectory(dir.resolve("python")).resolve("a.py"), "x = 1");
         final Path zip;
-        try (LayerFiles packed = new LayerFiles(dir);
-                LayerFiles zipped = new LayerFiles(packed.archive().file());
-                LayerFiles inner = new LayerFiles(dir.resolve("python"))) {
+        try (LayerFiles packed = new LayerFiles(dir, notes::add);
+                LayerFiles zipped = new LayerFiles(packed.archive().file(), notes::add);
+                LayerFiles inner = new LayerFiles(dir.resolve("python"), notes::add)) {
             zip = packed.archive().file();
             assertEquals(List.of("python/a.py"), zipped.archive().names());
             assertEquals(Optional.empty(), LayerFiles.warning(packed.archive()));
@@ -59,6 +61,16 @@ class LayerInputTest {
     }
 
     private static String refusal(final Path path) {
-        return assertThrows(UserError.class, () -> new LayerFiles(path)).getMessage();
+        return assertThrows(UserError.class, () -> new LayerFiles(path, line -> {})).getMessage();
+    }
+
+    @Test
+    void shouldLeaveOutAnIgnoredSecret() throws IOException {
+        Files.writeString(dir.resolve(".gitignore"), ".env");
+        Files.createFile(dir.resolve(".env"));
+        try (LayerFiles packed = new LayerFiles(dir, notes::add)) {
+            assertEquals(List.of(".gitignore"), packed.archive().names());
+        }
+        assertEquals(1, notes.size());
     }
 }
