@@ -114,13 +114,22 @@ public final class Builder {
         return images.get(key);
     }
 
-    /** Returns a warning if the code has a list of packages that no build installs. */
-    public Optional<String> warningOf(final BuildRequest request) throws IOException {
-        final SourceIndex.Lookup<Optional<String>> search =
-                () -> Recipes.ignoredListOf(request, index);
-        return request.settings() == BuildSettings.NONE
-                ? Optional.empty()
-                : index.remembered(search, "ignored", request.path(), request.runtime());
+    /**
+     * Returns a warning if the code has a list of packages that no build installs. Throws {@link
+     * BuildFailure} if a list is malformed.
+     */
+    public Optional<String> checkLists(final BuildRequest request) throws IOException {
+        if (request.settings() == BuildSettings.NONE) {
+            return Optional.empty();
+        }
+        return index.remembered(
+                () -> {
+                    Recipes.checkSyntax(request, index);
+                    return Recipes.ignoredListOf(request);
+                },
+                "ignored",
+                request.path(),
+                request.runtime());
     }
 
     /** The build of one function or layer, which others may share. */
@@ -140,11 +149,7 @@ public final class Builder {
 
         /** Returns a text such as {@code " from src/uv.lock"}, which is empty without a lock. */
         public String origin() {
-            final boolean isUnused = String.join("", build.warnings).contains(PythonExport.UNUSED);
-            return recipe.lock()
-                    .filter(any -> !isUnused)
-                    .map(lock -> " from " + shown(lock))
-                    .orElse("");
+            return recipe.lock().map(lock -> " from " + shown(lock)).orElse("");
         }
 
         /** Returns what the files lack without the build, as a sentence, or an empty text. */

@@ -100,6 +100,13 @@ final class NodeProject {
     }
 
     void check(final Tools tools) {
+        for (final String name : List.of("bun.lock", "bun.lockb")) {
+            if (lock().isEmpty() && Files.exists(top.resolve(name))) {
+                throw new BuildFailure(
+                        "npm would ignore the versions in %s: run 'npm install' to make %s, or give --no-build"
+                                .formatted(top.resolve(name), NpmLock.FILE));
+            }
+        }
         tools.require(
                 manager,
                 manager.equals("npm")

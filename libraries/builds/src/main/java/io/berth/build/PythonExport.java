@@ -19,7 +19,6 @@ import java.util.Set;
  */
 record PythonExport(String tool, Path lock, Requirements listed, String line) {
     static final String LIST = "berth-exported.txt";
-    static final String UNUSED = " is not used, because ";
 
     /**
      * Only the plugin of the Serverless Framework prefers a lock if the project {@code hasList}.
@@ -79,8 +78,7 @@ record PythonExport(String tool, Path lock, Requirements listed, String line) {
         if (tool.equals("pipenv") && !Files.exists(lock)) {
             workspace.runLine(copy, variables, "pipenv lock");
         } else if (tool.equals("pipenv") && !workspace.succeeds(copy, "pipenv verify")) {
-            workspace.warnings.add(
-                    "Pipfile.lock does not match Pipfile, so a package may be missing: run 'pipenv lock'");
+            throw new BuildFailure(lock + " does not match Pipfile: run 'pipenv lock'");
         }
         try {
             workspace.runLine(copy, variables, line);

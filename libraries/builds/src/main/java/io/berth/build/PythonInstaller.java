@@ -168,12 +168,7 @@ final class PythonInstaller {
                 indexes.isEmpty() ? Map.of() : Map.of("UV_INDEX", all.strip());
         Files.deleteIfExists(lock);
         if (project.isLocked()) {
-            // A new lock would have versions that nobody has tested, so an outdated one is used.
-            if (!workspace.succeeds(
-                    member, "UV_PYTHON_DOWNLOADS=never uv lock --check --offline")) {
-                workspace.warnings.add(
-                        "uv cannot confirm that uv.lock matches pyproject.toml, so a package may be missing: run 'uv lock'");
-            }
+            checkLock(uv, project, member);
             final List<String> export =
                     List.of("export", "--frozen", "--no-default-groups", "--no-emit-project");
             run(member, logins, command(uv, export, output));
@@ -191,6 +186,28 @@ final class PythonInstaller {
                 start,
                 logins,
                 command(uv, installWithUv(target), List.of("--requirement", lock.toString())));
+    }
+
+    /**
+     * An outdated lock lacks packages, and a new one would have versions that nobody has tested.
+     */
+    private void checkLock(final Path uv, final PythonProject project, final Path member)
+            throws IOException {
+        try {
+            workspace.run(
+                    member,
+                    Map.of("UV_PYTHON_DOWNLOADS", "never"),
+                    List.of(uv.toString(), "lock", "--check", "--offline"));
+        } catch (final BuildFailure unconfirmed) {
+            // For uv, a mirror of the lock's index is a change too.
+            if (UvLock.differs(project)
+                    || unconfirmed.output().contains("needs to be updated")
+                            && !PythonProject.hasIndexVariable(tools.environment())) {
+                throw new BuildFailure(
+                        "%s does not match pyproject.toml: run 'uv lock'"
+                                .formatted(project.top.resolve(PythonProject.LOCK)));
+            }
+        }
     }
 
     /** An editable package would only point at this machine's files, so it becomes a plain one. */

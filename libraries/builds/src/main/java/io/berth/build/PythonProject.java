@@ -33,7 +33,7 @@ final class PythonProject {
     final Path top;
 
     /** The {@code pyproject.toml} of the root and of each member, by their directories. */
-    private final Map<Path, JsonNode> members = new LinkedHashMap<>();
+    final Map<Path, JsonNode> members = new LinkedHashMap<>();
 
     /** The files in which uv looks for its settings, up to the one that has them. */
     private final List<Path> searched = new ArrayList<>();
@@ -237,8 +237,7 @@ final class PythonProject {
     Optional<String> foreignSource(
             final Requirements needed, final Map<String, String> environment) {
         final JsonNode tools = members.get(directory).path("tool");
-        final boolean hasIndex =
-                environment.keySet().stream().anyMatch(INDEX_VARIABLE.asMatchPredicate());
+        final boolean hasIndex = hasIndexVariable(environment);
         for (final Map.Entry<String, JsonNode> one :
                 tools.at("/poetry/dependencies").properties()) {
             final JsonNode origin = one.getValue();
@@ -254,6 +253,10 @@ final class PythonProject {
                 .filter(tool -> !hasIndex && hasGeneralSource(tools.path(tool)))
                 .map(tool -> "tool." + tool + ".source")
                 .findFirst();
+    }
+
+    static boolean hasIndexVariable(final Map<String, String> environment) {
+        return environment.keySet().stream().anyMatch(INDEX_VARIABLE.asMatchPredicate());
     }
 
     private static boolean hasGeneralSource(final JsonNode tool) {

@@ -124,7 +124,7 @@ final class PythonRecipe extends BuildRecipe {
 
     @Override
     void check(final Tools tools) throws IOException {
-        if (export != null && (tools.find(export.tool()).isPresent() || !hasPlainList())) {
+        if (export != null && (tools.find(export.tool()).isPresent() || needsExport())) {
             export.check(tools);
             PythonInstaller.check(tools, null, null);
         } else if (installs()) {
@@ -135,11 +135,22 @@ final class PythonRecipe extends BuildRecipe {
         }
     }
 
-    private boolean hasPlainList() {
-        return plain != null && !plain.lines().isEmpty();
+    /** Without a lock, uv and pip find the same packages in {@code project.dependencies}. */
+    private boolean needsExport() {
+        return Files.exists(export.lock())
+                || plain == null
+                || !plain.isProject()
+                || plain.lines().isEmpty();
     }
 
     private void checkPlainList(final Tools tools) throws IOException {
+        if (listingProject() != null
+                && !project.isLocked()
+                && Files.exists(project.directory.resolve("pdm.lock"))) {
+            throw new BuildFailure(
+                    "uv and pip would ignore the versions in %s: export a requirements.txt from it"
+                            .formatted(project.directory.resolve("pdm.lock")));
+        }
         if (project != null
                 && (plain.isProject() || tools.find("uv").isPresent() && !plain.namesAnIndex())) {
             project.checkSettings();
@@ -314,7 +325,7 @@ final class PythonRecipe extends BuildRecipe {
         new PythonInstaller(workspace, workspace.copyOf(request.path()), request)
                 .install(exported.orElse(plain), listing, more, target);
         if (exported.isPresent() && FileTrees.list(target).isEmpty()) {
-            workspace.warnings.add(
+            throw new BuildFailure(
                     "no package of %s is for %s: check the project's version of Python"
                             .formatted(export.lock().getFileName(), request.runtime()));
         }
@@ -325,15 +336,10 @@ final class PythonRecipe extends BuildRecipe {
         try {
             return export == null ? Optional.empty() : Optional.of(export.run(workspace));
         } catch (final BuildFailure failure) {
-            if (!hasPlainList()) {
+            if (needsExport()) {
                 throw failure;
             }
             checkPlainList(workspace.tools);
-            final String cause =
-                    export.lock().getFileName() + PythonExport.UNUSED + failure.getMessage();
-            workspace.warnings.add(
-                    "the packages come from %s, and %s; then give --rebuild"
-                            .formatted(plain.file().getFileName(), cause));
             return Optional.empty();
         }
     }

@@ -23,7 +23,6 @@ final class Recipes {
 
     private static final List<Unread> UNREAD =
             List.of(
-                    new Unread("python", "pdm.lock", "", Requirements.LIST),
                     new Unread("python", "setup.py", "install_requires", Requirements.LIST),
                     new Unread("python", "setup.cfg", "install_requires", Requirements.LIST),
                     new Unread("python", "environment.yml", "dependencies", Requirements.LIST),
@@ -32,8 +31,6 @@ final class Recipes {
                             "pyproject.toml",
                             "(?m)^dynamic.*['\"]dependencies",
                             Requirements.LIST),
-                    new Unread("node", "bun.lock", "", NpmLock.FILE),
-                    new Unread("node", "bun.lockb", "", NpmLock.FILE),
                     new Unread("ruby", "Gemfile", "(?m)^gem\\b", "vendor/bundle"));
 
     private Recipes() {}
@@ -109,29 +106,34 @@ final class Recipes {
         };
     }
 
-    /** Returns a warning about a list of packages that is malformed, or for another tool. */
-    static Optional<String> ignoredListOf(final BuildRequest request, final SourceIndex index)
+    /** Refuses a list of packages that no build could read. */
+    static void checkSyntax(final BuildRequest request, final SourceIndex index)
             throws IOException {
         final Path path = request.path();
         final String malformed =
-                " has a syntax error, so its packages are not installed: correct it";
+                " has a syntax error, so its packages cannot be installed: correct it";
         final Path node = path.resolve(NodeProject.MANIFEST);
         if (request.runtime().matches("(node.*)?")
                 && Files.isReadable(node)
                 && index.manifestOf(path).isEmpty()
                 && SourceIndex.text(node).contains("dependencies")) {
-            return Optional.of(node + malformed);
+            throw new BuildFailure(node + malformed);
         }
         final Path python = path.resolve(Requirements.PROJECT_FILE);
         if (request.runtime().matches("(python.*)?")
                 && !Files.exists(path.resolve(Requirements.LIST))) {
             if (Files.isReadable(python) && Requirements.in(path, Requirements.LIST).isEmpty()) {
-                return Optional.of(python + malformed);
+                throw new BuildFailure(python + malformed);
             }
             if (Requirements.tomlOf(path.resolve("Pipfile")).isMissingNode()) {
-                return Optional.of(path.resolve("Pipfile") + malformed);
+                throw new BuildFailure(path.resolve("Pipfile") + malformed);
             }
         }
+    }
+
+    /** Returns a warning about a list of packages that is for another tool. */
+    static Optional<String> ignoredListOf(final BuildRequest request) throws IOException {
+        final Path path = request.path();
         for (final Unread one : UNREAD) {
             final Path file = path.resolve(one.file);
             if (request.runtime().startsWith(one.runtime)

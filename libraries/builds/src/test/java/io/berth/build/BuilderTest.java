@@ -1,5 +1,6 @@
 package io.berth.build;
 
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -288,20 +289,23 @@ class BuilderTest {
             delimiter = '|',
             value = {
                 "nodejs22.x | package.json | {\"dependencies\": {}}",
-                "python3.13 | pyproject.toml | [project]"
+                "python3.13 | pyproject.toml | [project]",
+                "python3.13 | Pipfile | [packages]"
             })
-    void shouldWarnOfAListOfPackagesThatCannotBeRead(
+    void shouldRefuseAListOfPackagesThatCannotBeRead(
             final String runtime, final String name, final String text) throws Exception {
         request = project.request("fn", runtime, "app.js");
         final Path file = project.write("fn/" + name, text);
         assertEquals(Optional.empty(), warning());
 
         project.write("fn/" + name, text.substring(0, text.length() - 1));
-        assertTrue(warning().orElseThrow().startsWith(file + " has a syntax error"));
+        assertHas(
+                assertThrows(BuildFailure.class, this::warning).getMessage(),
+                file + " has a syntax error");
     }
 
     private Optional<String> warning() throws IOException {
-        return new Builder(project.cache, Map.of(), project, false).warningOf(request);
+        return new Builder(project.cache, Map.of(), project, false).checkLists(request);
     }
 
     @Test

@@ -157,7 +157,7 @@ class PythonBuildsTest {
     }
 
     @Test
-    void shouldWarnOfALockThatIsOlderThanItsProject() throws Exception {
+    void shouldRefuseALockThatIsOlderThanItsProject() throws Exception {
         project.offer("uv");
         final BuildRequest request = writeMember("{index = 'own'}", true);
         project.build(request);
@@ -168,8 +168,23 @@ class PythonBuildsTest {
                 manifest,
                 Files.readString(manifest)
                         .replace("dependencies = [", "dependencies = ['added', "));
-        project.build(request);
-        assertHas(project.warnings.toString(), "run 'uv lock'");
+        assertHas(refusalOf(request), "uv.lock does not match pyproject.toml: run 'uv lock'");
+    }
+
+    private String refusalOf(final BuildRequest request) {
+        return assertThrows(BuildFailure.class, () -> project.build(request)).getMessage();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"poetry, pyproject.toml, poetry lock", "pipenv, Pipfile, pipenv lock"})
+    void shouldRefuseAnOutdatedLockOfPoetryOrPipenv(
+            final String tool, final String name, final String remedy) throws Exception {
+        project.offer(tool, "uv");
+        final BuildRequest request = writeExportable(tool);
+        project.runIn(project.root, tool, "lock");
+        project.write(name, Files.readString(project.root.resolve(name)).replace("1.0'", "2.0'"));
+
+        assertHas(refusalOf(request), remedy);
     }
 
     /** Serves a public and a private index that both have "billing", and returns the latter. */
@@ -279,22 +294,19 @@ class PythonBuildsTest {
     }
 
     @Test
-    void shouldSayOnEachDeploymentThatALockIsNotUsedWithoutPoetry() throws Exception {
-        project.offer("uv").write("pyproject.toml", "project.dependencies = ['pure']");
-        project.write("poetry.lock", "");
+    void shouldNeedPoetryOnlyForItsLock() throws Exception {
+        project.offer("uv")
+                .write(
+                        "pyproject.toml",
+                        "project.dependencies = ['pure']\ntool.poetry.dependencies.python = '*'");
         project.write("app.py", "import pure");
         project.architecture = RuntimeLabels.X86;
         final BuildRequest request = project.request(".", "python3.13", "app.py");
         assertEquals(
                 "py3-none-any", project.run(project.build(request), "python3", "-S", "app.py"));
 
-        final Builder.Job again = project.job(request).orElseThrow();
-        assertTrue(again.cached().isPresent());
-        assertHas(
-                again.warnings().toString(),
-                "poetry.lock is not used",
-                "poetry is not on the PATH");
-        assertEquals("", again.origin());
+        project.write("poetry.lock", "");
+        assertHas(refusalOf(request), "poetry is not on the PATH");
     }
 
     @AfterEach

@@ -1,5 +1,6 @@
 package io.berth.build;
 
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -199,9 +200,7 @@ class RecipesTest {
             delimiter = '|',
             value = {
                 "python3.12|setup.py=setup(install_requires=[a])|requirements.txt",
-                "python3.12|pdm.lock|requirements.txt",
                 "python3.12|pyproject.toml=[project]\\ndynamic = [\"dependencies\"]|requirements.txt",
-                "nodejs22.x|bun.lock|package-lock.json",
                 "ruby3.3|Gemfile=gem \"a\"|vendor/bundle"
             })
     void shouldWarnOfAListOfPackagesThatNoToolReads(
@@ -210,25 +209,28 @@ class RecipesTest {
         final BuildRequest request = project.request("fn", runtime, "app.py");
         assertTrue(
                 new Builder(project.cache, Map.of(), project, false)
-                        .warningOf(request)
+                        .checkLists(request)
                         .orElseThrow()
                         .contains(file.split("=")[0] + ": make " + replacement));
 
         write(replacement);
         assertEquals(
                 Optional.empty(),
-                new Builder(project.cache, Map.of(), project, false).warningOf(request));
+                new Builder(project.cache, Map.of(), project, false).checkLists(request));
     }
 
-    @Test
-    void shouldWarnOfAPipfileThatDoesNotParse() throws IOException {
-        write("Pipfile=[packages");
-
-        assertTrue(
-                new Builder(project.cache, Map.of(), project, false)
-                        .warningOf(project.request("fn", "python3.12", "app.py"))
-                        .orElseThrow()
-                        .contains("Pipfile has a syntax error"));
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "python3.12|pdm.lock & pyproject.toml=project.dependencies = [\"a\"]|pdm.lock: export a requirements.txt",
+                "nodejs22.x|bun.lock & package.json={\"dependencies\":{\"a\":\"1\"}}|bun.lock: run 'npm install'"
+            })
+    void shouldRefuseALockThatNoToolReads(
+            final String runtime, final String files, final String remedy) throws IOException {
+        write(files);
+        final Builder.Job job = project.job(project.request("fn", runtime, "app.js")).orElseThrow();
+        assertHas(assertThrows(BuildFailure.class, job::check).getMessage(), remedy);
     }
 
     @Test

@@ -91,7 +91,9 @@ public final class LocalBuilds implements AutoCloseable {
      */
     public Outcome resolve(final BuildRequest request, final boolean mayRun) throws IOException {
         final Optional<Builder.Job> found = builder.jobFor(request);
-        builder.warningOf(request).ifPresent(warnings::add);
+        if (!options.isOff()) {
+            builder.checkLists(request).ifPresent(warnings::add);
+        }
         if (found.isEmpty()) {
             return Outcome.UNBUILT;
         }
