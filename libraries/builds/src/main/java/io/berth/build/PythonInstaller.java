@@ -32,6 +32,33 @@ final class PythonInstaller {
     private static final Pattern PRIVATE_INDEX =
             Pattern.compile("(?m)^(-i|--index-url)[ =]*+(?!https://pypi\\.)");
 
+    /**
+     * pip has no option for the values of markers, and takes them from the Python that runs it.
+     * This {@code sitecustomize} replaces them, but not in the processes that build a package
+     * locally.
+     */
+    private static final String MARKERS =
+            """
+            import os
+
+            if os.environ.pop("MARKERS_FOR_PIP", None):
+                from pip._vendor.packaging import markers
+
+                values = dict(
+                    markers.default_environment(),
+                    implementation_name="cpython",
+                    implementation_version="%1$s.0",
+                    os_name="posix",
+                    platform_machine="%2$s",
+                    platform_python_implementation="CPython",
+                    platform_system="Linux",
+                    python_full_version="%1$s.0",
+                    python_version="%1$s",
+                    sys_platform="linux",
+                )
+                markers.default_environment = values.copy
+            """;
+
     private final BuildWorkspace workspace;
     private final Tools tools;
     private final Path directory;
@@ -241,24 +268,27 @@ final class PythonInstaller {
         for (int minor = GLIBC; minor >= OLDEST_GLIBC; minor--) {
             install.add("--platform=manylinux_2_" + minor + '_' + processor);
         }
+        final Path hook = workspace.emptied("markers");
+        Files.writeString(hook.resolve("sitecustomize.py"), MARKERS.formatted(version, processor));
+        final Map<String, String> markers =
+                Map.of("PYTHONPATH", hook.toString(), "MARKERS_FOR_PIP", "1");
         try {
-            if (run(pip, install, wanted)
-                    .matches("(?s).*Ignoring [^\\n]*: markers [^\\n]*python_.*")) {
-                workspace.warnings.add(
-                        "pip has left out a package because of this machine's version of Python, which need not be the function's: install uv, and give --rebuild");
-            }
+            run(directory, markers, command(pip, install, wanted));
         } catch (final BuildFailure failure) {
             if (failure.isUnavailable()) {
                 throw failure;
             }
             final Path wheels = workspace.emptied("wheels");
             try {
-                run(pip, List.of("wheel", "--wheel-dir=" + wheels), wanted);
+                run(
+                        directory,
+                        markers,
+                        command(pip, List.of("wheel", "--wheel-dir=" + wheels), wanted));
             } catch (final BuildFailure also) {
                 throw failure;
             }
             install.add("--find-links=" + wheels);
-            run(pip, install, wanted);
+            run(directory, markers, command(pip, install, wanted));
         }
     }
 
@@ -268,18 +298,16 @@ final class PythonInstaller {
         try {
             if (python.isPresent()) {
                 run(
-                        python.get(),
-                        List.of("-I", "-m", "compileall", "-qq", "-f", "-j0", "-d", "."),
-                        List.of("--invalidation-mode=checked-hash", target.toString()));
+                        directory,
+                        Map.of(),
+                        command(
+                                python.get(),
+                                List.of("-I", "-m", "compileall", "-qq", "-f", "-j0", "-d", "."),
+                                List.of("--invalidation-mode=checked-hash", target.toString())));
             }
         } catch (final BuildFailure ignored) {
             // Packages contain files that are not meant to compile, such as templates.
         }
-    }
-
-    private String run(final Path program, final List<String> first, final List<String> rest)
-            throws IOException {
-        return run(directory, Map.of(), command(program, first, rest));
     }
 
     private static List<String> command(

@@ -137,6 +137,26 @@ class PythonBuildsTest {
         assertFalse(job.isDispensable());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"uv", "pip3"})
+    void shouldJudgeMarkersByTheFunctionsPythonAndProcessor(final String tool) throws Exception {
+        project.offer(tool).architecture = RuntimeLabels.ARM;
+        wheel(
+                "backport",
+                "py3-none-any",
+                "Requires-Dist: indirect; platform_machine == 'aarch64' and python_full_version < '3.9'\n");
+        wheel("indirect", "py3-none-any", "");
+        project.write(
+                "requirements.txt",
+                "backport; python_version < '3.9'\npure; python_version >= '3.9'");
+
+        final Archive archive = project.build(project.request(".", "python3.8", "app.py"));
+
+        assertEquals(
+                List.of("backport/__init__.py", "indirect/__init__.py"),
+                archive.names().stream().filter(name -> name.endsWith(".py")).toList());
+    }
+
     @Test
     void shouldReplaceAnEarlierInstallationAndIgnoreThatOfALayer() throws Exception {
         project.offer("uv").architecture = RuntimeLabels.X86;

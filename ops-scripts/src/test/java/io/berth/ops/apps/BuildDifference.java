@@ -26,11 +26,6 @@ enum BuildDifference {
     BYTECODE(entry -> entry.isOmitted(".*/__pycache__/.*\\.pyc")),
     PYTHON_COMMANDS(entry -> entry.isAdded("task/bin/cli") || entry.isChanged("task/bin/cli")),
 
-    MARKERS_OF_PIP(
-            entry ->
-                    (entry.isOmitted("task/speedup[-/].*") || entry.isAdded("task/backport[-/].*"))
-                            && entry.output().contains("pip has left out a package")),
-
     VIRTUAL_ENVIRONMENT(entry -> entry.isOmitted("task/\\.venv/.*")),
     TOOL_FILES(
             entry ->
