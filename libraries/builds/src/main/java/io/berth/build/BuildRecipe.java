@@ -27,11 +27,6 @@ abstract class BuildRecipe {
     /** Throws {@link BuildFailure} if a program is missing. It runs none. */
     abstract void check(Tools tools) throws IOException;
 
-    /** Returns what the user should know although the build can run. It runs no program. */
-    Optional<String> warning(final Tools tools) throws IOException {
-        return Optional.empty();
-    }
-
     /** Returns the lock file that decides the versions of the packages. */
     Optional<Path> lock() {
         return Optional.empty();

@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -185,11 +184,9 @@ public final class Builder {
             return build.hasRun;
         }
 
-        /** Returns what the user should know although the build can run, or has run. */
-        public List<String> warnings() throws IOException {
-            final List<String> all = new ArrayList<>(build.warnings);
-            recipe.warning(tools).ifPresent(all::add);
-            return all;
+        /** Returns what the user should know about the result. */
+        public List<String> warnings() {
+            return build.warnings;
         }
 
         /** Throws {@link BuildFailure} if a tool is missing. It runs no program. */

@@ -64,14 +64,22 @@ final class PythonInstaller {
     private final Path directory;
     private final String version;
     private final String processor;
+    private final Map<String, String> ofPip;
 
-    /** {@code directory} is the copy of the project, from which relative requirements start. */
+    /**
+     * @param directory the copy of the project, from which relative requirements start.
+     * @param hasOwnIndex whether the project names an index for uv.
+     */
     PythonInstaller(
-            final BuildWorkspace workspace, final Path directory, final BuildRequest request)
+            final BuildWorkspace workspace,
+            final Path directory,
+            final BuildRequest request,
+            final boolean hasOwnIndex)
             throws IOException {
         this.workspace = workspace;
         this.directory = directory;
         tools = workspace.tools;
+        ofPip = PipSettings.forUv(tools.environment(), hasOwnIndex);
         processor = request.architecture().equals(RuntimeLabels.ARM) ? "aarch64" : "x86_64";
         version = request.version().isEmpty() ? ownVersion() : request.version();
     }
@@ -327,17 +335,7 @@ final class PythonInstaller {
                                 "PIP_ROOT_USER_ACTION", "ignore",
                                 "PIP_RETRIES", "1",
                                 "UV_PYTHON_DOWNLOADS", "never"));
-        // uv ignores pip's variables, and must not turn to the public index in their place.
-        for (final String name : List.of("INDEX_URL", "EXTRA_INDEX_URL", "FIND_LINKS")) {
-            final String value = tools.environment().get("PIP_" + name);
-            if (value != null) {
-                variables.put(
-                        "UV_" + name, name.endsWith("LINKS") ? value.replace(' ', ',') : value);
-            }
-        }
-        if (tools.environment().getOrDefault("PIP_NO_INDEX", "").matches("(?i)1|true|yes|on")) {
-            variables.put("UV_OFFLINE", "1");
-        }
+        variables.putAll(ofPip);
         variables.keySet().removeAll(tools.environment().keySet());
         variables.putAll(more);
         return workspace.run(where, variables, command);

@@ -155,24 +155,26 @@ final class PythonRecipe extends BuildRecipe {
                 && (plain.isProject() || tools.find("uv").isPresent() && !plain.namesAnIndex())) {
             project.checkSettings();
         }
+        checkIndex(tools);
         PythonInstaller.check(tools, plain, listingProject());
     }
 
-    /** Only warns, because pip's own settings may name the right index. */
-    @Override
-    Optional<String> warning(final Tools tools) throws IOException {
-        if (project == null || export != null || plain.isProject() || plain.namesAnIndex()) {
-            return Optional.empty();
+    /** Anybody can publish a package of the same name in the public index. */
+    private void checkIndex(final Tools tools) throws IOException {
+        if (project == null || plain.isProject() || plain.namesAnIndex()) {
+            return;
         }
-        final String remedy =
-                project.pinsAnIndexFor(requirements)
-                        ? "it overrides tool.uv.sources: delete it"
-                        : project.indexSettings != null && tools.find("uv").isEmpty()
-                                ? "pip ignores " + project.indexSettings + ": install uv"
-                                : null;
-        final String warning =
-                "the packages in %s may come from the public index, because %s, or name the index in it";
-        return Optional.ofNullable(remedy).map(it -> warning.formatted(plain.file(), it));
+        final String refusal =
+                "the packages in %s would come from the public index, because %s, or name the index in it";
+        if (project.pinsAnIndexFor(plain)) {
+            throw new BuildFailure(
+                    refusal.formatted(plain.file(), "it overrides tool.uv.sources: delete it"));
+        }
+        if (project.indexSettings != null && tools.find("uv").isEmpty()) {
+            throw new BuildFailure(
+                    refusal.formatted(
+                            plain.file(), "pip ignores " + project.indexSettings + ": install uv"));
+        }
     }
 
     @Override
@@ -322,7 +324,11 @@ final class PythonRecipe extends BuildRecipe {
         final PythonProject listing = exported.isPresent() ? null : listingProject();
         final List<String> more = wsgiApp.isEmpty() ? List.of() : List.of("werkzeug");
         final Path target = workspace.emptied(PACKAGES);
-        new PythonInstaller(workspace, workspace.copyOf(request.path()), request)
+        new PythonInstaller(
+                        workspace,
+                        workspace.copyOf(request.path()),
+                        request,
+                        project != null && project.indexSettings != null)
                 .install(exported.orElse(plain), listing, more, target);
         if (exported.isPresent() && FileTrees.list(target).isEmpty()) {
             throw new BuildFailure(

@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -377,7 +376,7 @@ class PythonBuildsTest {
         "uv.toml, index, requirements.txt, billing",
         "pyproject.toml, tool.uv.index, requirements.txt, billing"
     })
-    void shouldUseTheIndexThatADirectoryAboveNamesOrWarnWithoutUv(
+    void shouldUseTheIndexThatADirectoryAboveNamesOrRefuseWithoutUv(
             final String settings, final String table, final String list, final String text)
             throws Exception {
         project.write(
@@ -386,12 +385,10 @@ class PythonBuildsTest {
         project.write("api/app.py", "import billing");
         final BuildRequest request = project.request("api", "python3.13", "app.py");
         if (list.endsWith(".txt")) {
-            assertHas(warningOf(request).orElseThrow(), "pip ignores", settings);
+            assertHas(refusalOf(request), "pip ignores", settings);
         }
 
         project.offer("uv");
-
-        assertEquals(Optional.empty(), warningOf(request));
         assertEquals("private", project.run(project.build(request), "python3", "-S", "app.py"));
     }
 
@@ -412,8 +409,13 @@ class PythonBuildsTest {
         final BuildRequest request = project.request("api", "python3.13", "app.py");
         final String harmless = Files.readString(settings);
         Files.writeString(settings, text.replace(';', '\n'), charset);
-        // pip never reads these settings.
-        project.job(request).orElseThrow().check();
+        // pip never reads these settings, so it is refused only for an index that Berth can make
+        // out.
+        if (charset.equals(StandardCharsets.UTF_8)) {
+            project.job(request).orElseThrow().check();
+        } else {
+            assertHas(refusalOf(request), "pip ignores");
+        }
         project.offer("uv").write(name, harmless);
         project.job(request).orElseThrow().check();
 
@@ -444,17 +446,40 @@ class PythonBuildsTest {
     }
 
     @Test
-    void shouldWarnOfAnExportedListThatHasLostItsIndex() throws Exception {
+    void shouldRefuseAnExportedListThatHasLostItsIndex() throws Exception {
+        project.offer("uv");
         final BuildRequest request = writeMember("{index = 'own'}", false);
         project.write("api/requirements.txt", "billing==1.0");
-        assertHas(warningOf(request).orElseThrow(), "public index", "overrides tool.uv.sources");
+        assertHas(refusalOf(request), "public index", "overrides tool.uv.sources");
 
         project.write("api/requirements.txt", "-i http://127.0.0.1/\nbilling==1.0");
-        assertEquals(Optional.empty(), warningOf(request));
+        assertDoesNotThrow(project.job(request).orElseThrow()::check);
     }
 
-    private Optional<String> warningOf(final BuildRequest request) throws IOException {
-        return project.job(request).orElseThrow().warnings().stream().findFirst();
+    @Test
+    void shouldGiveUvTheIndexOfPipsOwnSettings() throws Exception {
+        final String url = serveIndexes().replace("//", "//ann:dummy@");
+        // The public index must not be reached even if the settings are ignored.
+        project.offer("uv")
+                .environment
+                .put("HTTPS_PROXY", project.environment.remove("UV_DEFAULT_INDEX"));
+        final Path settings =
+                project.write(
+                        "pip.conf",
+                        "\uFEFF[global]\r\nindex_url =\r\n    "
+                                + url
+                                + "\r\nextra-index-url =\r\ntimeout = 5");
+        project.environment.put("PIP_CONFIG_FILE", settings.toString());
+        project.write("api/requirements.txt", "billing");
+        project.write("api/app.py", "import billing");
+
+        assertEquals(
+                "private",
+                project.run(
+                        project.build(project.request("api", "python3.13", "app.py")),
+                        "python3",
+                        "-S",
+                        "app.py"));
     }
 
     @Test

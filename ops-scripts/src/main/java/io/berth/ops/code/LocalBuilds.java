@@ -104,7 +104,6 @@ public final class LocalBuilds implements AutoCloseable {
             }
             return Outcome.UNBUILT;
         }
-        warnings.addAll(job.warnings());
         try {
             if (!mayRun && job.cached().isEmpty()) {
                 job.check();
