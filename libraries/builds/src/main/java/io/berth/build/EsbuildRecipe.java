@@ -178,7 +178,7 @@ final class EsbuildRecipe extends BuildRecipe {
     }
 
     private boolean hasPackages() throws IOException {
-        return !project.dependencies().isEmpty();
+        return !project.dependencies().isEmpty() || !project.sharedDependencies().isEmpty();
     }
 
     @Override
@@ -284,7 +284,8 @@ final class EsbuildRecipe extends BuildRecipe {
 
     /** Workers have the AWS SDK, so it is bundled only if the project depends on its own copy. */
     private List<String> externals() throws IOException {
-        final List<String> dependencies = project.dependencies();
+        final List<String> dependencies = new ArrayList<>(project.dependencies());
+        dependencies.addAll(project.sharedDependencies());
         final List<String> names = new ArrayList<>();
         if (dependencies.stream().noneMatch(name -> name.startsWith("@aws-sdk/"))) {
             names.add("@aws-sdk/*");
@@ -299,7 +300,8 @@ final class EsbuildRecipe extends BuildRecipe {
             // A package of the same repository may be TypeScript itself.
             final JsonNode versions = index.manifestOf(project.directory).path("dependencies");
             final List<String> members = project.typeScriptMembers();
-            dependencies.stream()
+
+            project.dependencies().stream()
                     .filter(name -> !members.contains(name))
                     .filter(name -> !versions.path(name).asText().matches(LOCAL))
                     .forEach(names::add);
@@ -447,9 +449,7 @@ final class EsbuildRecipe extends BuildRecipe {
             others.putAll(request.selection().namedInPackagesOf(workspace.copyOf(base)));
         }
         final List<String> shipped =
-                bundling.packages() == null
-                        ? PackageTree.neededBy(index.manifestOf(project.directory))
-                        : externalPackages();
+                bundling.packages() == null ? project.ownNeeds() : externalPackages();
         // For a handler with a path, sam build drops the path. Here the results get it instead.
         final boolean isInPlace = Files.isDirectory(output(workspace).resolve(handlerDirectory()));
         return new Product()

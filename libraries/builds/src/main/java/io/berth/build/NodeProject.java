@@ -118,9 +118,27 @@ final class NodeProject {
     /** Returns the packages that the code needs at run time. */
     List<String> dependencies() throws IOException {
         final JsonNode manifest = index.manifestOf(directory);
-        return Stream.of("dependencies", "optionalDependencies")
-                .flatMap(field -> namesIn(manifest, field).stream())
+        return Stream.of(
+                        namesIn(manifest, "dependencies"),
+                        namesIn(manifest, "optionalDependencies"),
+                        importedFromRoot())
+                .flatMap(List::stream)
+                .distinct()
                 .toList();
+    }
+
+    /** Returns the packages of the workspace's root, which Node finds from each member. */
+    List<String> sharedDependencies() throws IOException {
+        return top.equals(directory) ? List.of() : namesIn(index.manifestOf(top), "dependencies");
+    }
+
+    /** Returns those packages of the workspace's root that the member's own files import. */
+    private List<String> importedFromRoot() throws IOException {
+        final List<String> names = new ArrayList<>(sharedDependencies());
+        if (!names.isEmpty()) {
+            names.retainAll(Imports.in(directory, request, index));
+        }
+        return names;
     }
 
     List<String> developmentDependencies() throws IOException {
@@ -321,10 +339,17 @@ final class NodeProject {
         };
     }
 
+    /** Returns the packages that the project's own files need. */
+    List<String> ownNeeds() throws IOException {
+        return Stream.concat(
+                        PackageTree.neededBy(index.manifestOf(directory)).stream(),
+                        importedFromRoot().stream())
+                .toList();
+    }
+
     /** Returns the packages to deploy. The files of a workspace's root include its members. */
     List<String> needed() throws IOException {
-        final List<String> names =
-                new ArrayList<>(PackageTree.neededBy(index.manifestOf(directory)));
+        final List<String> names = new ArrayList<>(ownNeeds());
         for (final Path member : roots()) {
             if (top.equals(directory) && Files.isDirectory(member)) {
                 names.addAll(PackageTree.neededBy(index.manifestOf(member)));

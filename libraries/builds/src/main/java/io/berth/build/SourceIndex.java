@@ -40,6 +40,10 @@ final class SourceIndex {
     private static final Pattern REFERENCE =
             Pattern.compile("(?<![\\w./-])\\.{1,2}/[^\\s'\"`<>*,;:()\\[\\]$\\\\]{1,300}+");
 
+    /** In {@code package.json}, such a path needs no dot. */
+    private static final Pattern LOCAL_PACKAGE =
+            Pattern.compile("(?<=\"(?:file|link|portal):)[\\w@][^\"]{0,300}+");
+
     private static final Pattern ALIASES = Pattern.compile("\"paths\"\\s*+:\\s*+\\{([^}]*+)");
     private static final Pattern ALIAS_TARGET =
             Pattern.compile("\"([\\w.@][^\"*]*+)[^\"]*+\"\\s*+[,\\]]");
@@ -212,7 +216,9 @@ final class SourceIndex {
             references.put(
                     file,
                     Stream.concat(
-                                    REFERENCE.matcher(text).results().map(MatchResult::group),
+                                    Stream.of(REFERENCE, LOCAL_PACKAGE)
+                                            .flatMap(paths -> paths.matcher(text).results())
+                                            .map(MatchResult::group),
                                     aliasesIn(file, text))
                             .distinct()
                             .toList());

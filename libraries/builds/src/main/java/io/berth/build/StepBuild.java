@@ -108,7 +108,9 @@ public final class StepBuild implements AutoCloseable {
         Files.createDirectories(copyOf(step.directory()));
         Files.writeString(copyOf(git), "gitdir: " + git);
         final NodeProject project = project();
-        if (!project.dependencies().isEmpty() || !project.developmentDependencies().isEmpty()) {
+        if (!project.dependencies().isEmpty()
+                || !project.sharedDependencies().isEmpty()
+                || !project.developmentDependencies().isEmpty()) {
             project.check(workspace.tools);
             project.install(workspace, true);
         }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A Node function gets what its project describes, whatever the user's machine has or is. */
@@ -118,6 +119,30 @@ class CurrentNodeCodeTest {
         project.write("app.ts", "export const handler = (): string => 'new';");
 
         assertEquals("new", resultOf(project.build(request(".", "app.js")), "app.js"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '~',
+            value = {
+                "app.ts|import leaf from 'leaf'; import own from 'own'; export const handler = () => leaf + own;",
+                "app.js|exports.handler = () => require('leaf') + require('own');"
+            })
+    void shouldGiveAMemberThePackagesThatOnlyTheRootLists(final String file, final String code)
+            throws Exception {
+        writeJson(
+                "package.json",
+                "{'private': true, 'workspaces': ['api'], 'dependencies': {'leaf': '2', 'own': 'file:libs/own', 'tool': '1'}}");
+        writeJson("libs/own/package.json", "{'name': 'own', 'version': '1.0.0'}");
+        project.write("libs/own/index.js", "module.exports = ' own';");
+        writeJson("api/package.json", "{'name': 'api'}");
+        project.write("api/" + file, code);
+
+        final Archive archive = project.build(request("api", "app.js"));
+
+        assertEquals("leaf2.0.0 own", resultOf(archive, "app.js"));
+        assertFalse(archive.names().toString().contains("tool"), archive.names()::toString);
     }
 
     @Test
