@@ -83,6 +83,7 @@ final class BuildCache {
 
     Optional<ResolvedImage> findImage(final String key, final String architecture) {
         try {
+            touch(basesOf(key));
             return Optional.of(ImageArchive.resolve(touch(imageOf(key)), "", architecture));
         } catch (final IOException | BadCode missing) {
             return Optional.empty();
@@ -95,14 +96,23 @@ final class BuildCache {
     Path storeImage(final String key, final Path archive, final String formerKey)
             throws IOException {
         part("images");
+        part("results");
         // Finding an image does not read its layers, so a power loss must not leave holes in them.
         try (FileChannel written = FileChannel.open(archive)) {
             written.force(false);
         }
         if (Sha256.isDigest(formerKey)) {
             Files.deleteIfExists(imageOf(formerKey));
+            Files.deleteIfExists(basesOf(formerKey));
         }
         return Files.move(archive, imageOf(key), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /**
+     * Returns the file with the tool that has built an image, and then the IDs of its base images.
+     */
+    Path basesOf(final String key) {
+        return fileOf(key, ".txt");
     }
 
     private Path imageOf(final String key) {

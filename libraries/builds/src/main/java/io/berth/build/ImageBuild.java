@@ -9,6 +9,7 @@ import io.berth.templates.CodeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -55,9 +56,46 @@ public final class ImageBuild {
         return Builder.shown(source.file());
     }
 
-    /** Returns the result of an earlier build of the same inputs. It runs no program. */
-    public Optional<ResolvedImage> cached() {
-        return isForced ? Optional.empty() : cache.findImage(key, architecture);
+    /**
+     * Returns the result of an earlier build of the same inputs. It runs none of the project's
+     * code.
+     */
+    public Optional<ResolvedImage> cached() throws IOException {
+        return isForced || hasNewBase() ? Optional.empty() : cache.findImage(key, architecture);
+    }
+
+    /**
+     * A base image may be the user's own. One that the tool lacks, as in a new CI job, is no
+     * change.
+     */
+    private boolean hasNewBase() throws IOException {
+        final List<String> recorded = SourceIndex.text(cache.basesOf(key)).lines().toList();
+        final List<String> bases = context.baseImages();
+        for (final ImageTool tool : ImageTool.values()) {
+            if (!bases.isEmpty() && recorded.contains(tool.toString())) {
+                try (BuildWorkspace workspace =
+                        new BuildWorkspace(cache.workspace(workspaceName()), tools)) {
+                    Files.deleteIfExists(workspace.log());
+                    return !recorded.containsAll(idsOf(bases, tool, workspace));
+                }
+            }
+        }
+        return false;
+    }
+
+    private static List<String> idsOf(
+            final List<String> images, final ImageTool tool, final BuildWorkspace workspace)
+            throws IOException {
+        final List<String> ids = new ArrayList<>();
+        for (final String image : images) {
+            ids.add(tool.idOf(workspace, image));
+        }
+        ids.removeIf(String::isEmpty);
+        return ids;
+    }
+
+    private String workspaceName() {
+        return Builder.workspaceName(source + architecture);
     }
 
     /** Returns what the user should know about the image. */
@@ -72,7 +110,7 @@ public final class ImageBuild {
 
     /** Builds the image, or throws {@link BadCode}. */
     public ResolvedImage run() {
-        final String name = Builder.workspaceName(source + architecture);
+        final String name = workspaceName();
         try {
             cache.trim();
             try (BuildWorkspace workspace = new BuildWorkspace(cache.workspace(name), tools)) {
@@ -113,6 +151,9 @@ public final class ImageBuild {
         final String former = SourceIndex.text(latest);
         final Path stored = cache.storeImage(keyOfCopy, scratch.resolve(ARCHIVE), former);
         Files.writeString(latest, keyOfCopy);
+        Files.writeString(
+                cache.basesOf(keyOfCopy),
+                tool + "\n" + String.join("\n", idsOf(context.baseImages(), tool, workspace)));
         if (!former.isEmpty() && !former.equals(keyOfCopy)) {
             workspace.succeeds(scratch, tool + " rmi " + prefix + Builder.workspaceName(former));
         }

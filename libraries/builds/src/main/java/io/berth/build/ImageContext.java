@@ -16,12 +16,16 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +34,13 @@ public final class ImageContext {
     private static final List<String> IGNORE_FILES = List.of(".dockerignore", ".containerignore");
     private static final List<String> TOOL_OUTPUT =
             List.of(".aws-sam", ".serverless", "__pycache__");
+
+    private static final Pattern BASE =
+            Pattern.compile("(?im)(?:^\\h*+FROM\\h++(?:--\\S++\\h++)*+|\\bfrom=)([^\\s,]++)");
+    private static final Pattern STAGE = Pattern.compile("(?im)^\\h*+FROM\\h.*\\hAS\\h++(\\S++)");
+    private static final Pattern ARGUMENT =
+            Pattern.compile("(?m)(?:^\\h*+ARG\\h++|--build-arg[= ])(\\w++)=\"?([^\\s\"]*+)");
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w++)}?");
 
     private final CodeSpec.Dockerfile source;
     private final DockerIgnore ignore;
@@ -119,6 +130,33 @@ public final class ImageContext {
 
     private static BasicFileAttributes attributesOf(final Path path) throws IOException {
         return Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /** Returns the images that the Dockerfile starts from or copies from. */
+    List<String> baseImages() throws IOException {
+        final String text = SourceIndex.text(source.file());
+        final Map<String, String> arguments = new HashMap<>();
+        ARGUMENT.matcher(text + '\n' + String.join(" ", source.options()))
+                .results()
+                .forEach(one -> arguments.put(one.group(1), one.group(2)));
+        final Set<String> stages =
+                STAGE.matcher(text).results().map(one -> one.group(1)).collect(Collectors.toSet());
+        return BASE.matcher(text)
+                .results()
+                .map(
+                        one ->
+                                VARIABLE.matcher(one.group(1))
+                                        .replaceAll(
+                                                name ->
+                                                        Matcher.quoteReplacement(
+                                                                arguments.getOrDefault(
+                                                                        name.group(1), "$"))))
+                .filter(
+                        name ->
+                                name.matches("(?!scratch$|\\d+$)\\w[\\w./:@-]*")
+                                        && !stages.contains(name))
+                .distinct()
+                .toList();
     }
 
     /** Adds the cause if the tool has missed an ignored file, since it never sees the patterns. */

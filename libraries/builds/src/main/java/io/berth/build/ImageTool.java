@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The programs that build a Dockerfile, in the order of preference. */
@@ -17,6 +19,7 @@ enum ImageTool {
     BUILDAH;
 
     private static final String CHOICE = "BERTH_IMAGE_BUILDER";
+    private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
 
     /** Returns at least one tool, or throws {@link BuildFailure}. It runs none. */
     static List<ImageTool> installed(final Tools tools) {
@@ -88,6 +91,23 @@ enum ImageTool {
         return words;
     }
 
+    /** Returns the ID of an image that the tool has, or else an empty text. */
+    String idOf(final BuildWorkspace workspace, final String image) throws IOException {
+        final List<String> arguments =
+                this == BUILDAH
+                        ? List.of("inspect", "--type=image", "--format={{.FromImageID}}", image)
+                        : List.of("image", "inspect", "--format={{.Id}}", image);
+        try {
+            return ID.matcher(run(workspace, workspace.own(""), arguments))
+                    .results()
+                    .map(MatchResult::group)
+                    .findFirst()
+                    .orElse("");
+        } catch (final BuildFailure absent) {
+            return "";
+        }
+    }
+
     /** Returns the arguments that write an image to a file, whose name must have no colon. */
     List<String> save(final String name, final String file) {
         return switch (this) {
@@ -97,9 +117,9 @@ enum ImageTool {
         };
     }
 
-    void run(final BuildWorkspace workspace, final Path directory, final List<String> arguments)
+    String run(final BuildWorkspace workspace, final Path directory, final List<String> arguments)
             throws IOException {
-        workspace.run(
+        return workspace.run(
                 directory,
                 Map.of(),
                 Stream.concat(

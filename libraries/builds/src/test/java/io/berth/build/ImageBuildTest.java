@@ -111,6 +111,23 @@ class ImageBuildTest {
     }
 
     @Test
+    void shouldBuildAgainIfTheToolHasAnotherBaseImage() throws IOException {
+        offer("docker", "test \"$2 $4\" = 'inspect own:2' && exec cat '%s/id'".formatted(dir));
+        project.write(
+                "Dockerfile",
+                "ARG TAG=1\r\nFROM --platform=linux/amd64 own:${TAG} AS first\r\nFROM first");
+        options = List.of("--build-arg=TAG=2");
+        Files.writeString(dir.resolve("id"), "a".repeat(64));
+        assertTrue(builds());
+        assertFalse(builds());
+
+        Files.writeString(dir.resolve("id"), "b".repeat(64));
+        assertTrue(builds());
+        Files.delete(dir.resolve("id"));
+        assertFalse(builds());
+    }
+
+    @Test
     void shouldLoadTheResultOfAnotherBuilderUnderANewTag() throws IOException {
         offer("docker", "test $1 = rmi && echo $2 >'%s/removed'".formatted(dir));
         project.environment.put("BUILDX_BUILDER", "remote");
