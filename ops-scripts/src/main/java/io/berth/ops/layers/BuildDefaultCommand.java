@@ -54,6 +54,12 @@ public final class BuildDefaultCommand extends WritingCommand {
             description = "Copy boto3 from this Python instead of downloading it.")
     private String source;
 
+    @Option(
+            names = "--allow-old-sdk",
+            description =
+                    "Accept a boto3 before 1.28, which sends its requests to AWS unless the code names an endpoint.")
+    private boolean allowsOldSdk;
+
     @Override
     public void run() {
         final Map<FunctionRuntime, Offer> offers =
@@ -75,8 +81,8 @@ public final class BuildDefaultCommand extends WritingCommand {
         for (final SdkLayer layer : layers) {
             output.err().println("building the default layer of " + layer.name() + " ...");
             try {
-                final Path built = layer.build(into.toAbsolutePath(), packages, source);
-                SdkLayer.warningAbout(built).ifPresent(line -> output.tell("warning: " + line));
+                final Path built =
+                        layer.build(into.toAbsolutePath(), packages, source, allowsOldSdk);
                 out.println(layer.name() + ": " + built);
             } catch (final IOException failed) {
                 failures.add(layer.name() + ": " + Errors.reason(failed));

@@ -14,7 +14,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -74,9 +73,14 @@ record SdkLayer(FunctionRuntime runtime, String version, Offer offer) {
      * Builds the layer beside its place and then swaps it in, so a failure changes nothing.
      *
      * @param source the Python from which to copy boto3, or null to download it.
+     * @param allowsOldSdk whether a boto3 that ignores the endpoint variables is installed.
      * @return the layer's directory.
      */
-    Path build(final Path root, final List<String> packages, final String source)
+    Path build(
+            final Path root,
+            final List<String> packages,
+            final String source,
+            final boolean allowsOldSdk)
             throws IOException {
         final Interpreter interpreter = offer.find(runtime, version);
         ReadableFiles.createDirectories(root);
@@ -96,6 +100,9 @@ record SdkLayer(FunctionRuntime runtime, String version, Offer offer) {
                         draft.resolve("ruby/gems/" + interpreter.version() + ".0"),
                         packages);
             }
+            if (!allowsOldSdk) {
+                checkEndpoints(draft);
+            }
             ReadableFiles.openUp(draft);
             final Path layer = root.resolve(name());
             // Running sandboxes may still use the former layer, so it stays until the next build.
@@ -110,20 +117,17 @@ record SdkLayer(FunctionRuntime runtime, String version, Offer offer) {
         }
     }
 
-    /** Returns a warning if a built layer has a boto3 that ignores the endpoint variables. */
-    static Optional<String> warningAbout(final Path layer) throws IOException {
+    /** Refuses a boto3 that would send the data of all tenants' functions to AWS. */
+    static void checkEndpoints(final Path layer) throws IOException {
         final Path module = layer.resolve("python/boto3/__init__.py");
-        if (!Files.isRegularFile(module)) {
-            return Optional.empty();
+        final Matcher version =
+                BOTO_VERSION.matcher(
+                        Files.isRegularFile(module) ? Files.readString(module, ISO_8859_1) : "");
+        if (version.find() && Integer.parseInt(version.group(2)) < FIRST_BOTO_WITH_ENDPOINTS) {
+            throw new IOException(
+                    "boto3 %s ignores AWS_ENDPOINT_URL, so functions would send their requests to AWS: use boto3 1.%d or newer, or give --allow-old-sdk"
+                            .formatted(version.group(1), FIRST_BOTO_WITH_ENDPOINTS));
         }
-        final Matcher version = BOTO_VERSION.matcher(Files.readString(module, ISO_8859_1));
-        if (!version.find() || Integer.parseInt(version.group(2)) >= FIRST_BOTO_WITH_ENDPOINTS) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                ("boto3 %s ignores AWS_ENDPOINT_URL and the endpoints of other services, so functions"
-                                + " send their requests to AWS unless they pass endpoint_url: use boto3 1.%d or newer")
-                        .formatted(version.group(1), FIRST_BOTO_WITH_ENDPOINTS));
     }
 
     private void python(

@@ -3,6 +3,7 @@ package io.berth.ops.layers;
 import static io.berth.testing.Berth.BERTH;
 import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -11,8 +12,8 @@ import io.berth.testing.Output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,12 +40,17 @@ class BuildDefaultCommandTest {
         assertTrue(python.toFile().setExecutable(true));
         final Path root = directory.resolve("my layers");
         final String[] build = {
-            "python", "--into", root.toString(), "--copy-from", python.toString()
+            "python", "--into", root.toString(), "--copy-from", python.toString(), "--allow-old-sdk"
         };
+        assertHas(
+                berth(Arrays.copyOf(build, build.length - 1)),
+                "boto3 1.26.27 ignores AWS_ENDPOINT_URL",
+                "or give --allow-old-sdk\nexit 1");
+        assertEquals(List.of(), FileTrees.list(root));
 
         final String built = berth(build);
         assertTrue(built.endsWith("python: " + root.resolve("python") + "\nexit 0"), built);
-        assertHas(built, "warning: boto3 1.26.27 ignores AWS_ENDPOINT_URL");
+
         assertTrue(Files.isDirectory(root.resolve("python/python/boto3/__pycache__")));
         assertTrue(Files.exists(root.resolve("python/python/requests.py")));
 
@@ -56,15 +62,18 @@ class BuildDefaultCommandTest {
     }
 
     @Test
-    void shouldWarnOnlyOfABoto3ThatIgnoresTheEndpointVariables() throws IOException {
-        assertEquals(Optional.empty(), SdkLayer.warningAbout(directory));
+    void shouldRefuseOnlyABoto3ThatIgnoresTheEndpointVariables() throws IOException {
+        SdkLayer.checkEndpoints(directory);
         final Path module =
                 Files.createDirectories(directory.resolve("python/boto3")).resolve("__init__.py");
 
         Files.writeString(module, "__version__ = '1.28.0'");
-        assertEquals(Optional.empty(), SdkLayer.warningAbout(directory));
+        SdkLayer.checkEndpoints(directory);
         Files.writeString(module, "__version__ = '1.9.253'");
-        assertTrue(SdkLayer.warningAbout(directory).orElseThrow().startsWith("boto3 1.9.253 "));
+        assertHas(
+                assertThrows(IOException.class, () -> SdkLayer.checkEndpoints(directory))
+                        .getMessage(),
+                "boto3 1.9.253 ");
     }
 
     @Test
