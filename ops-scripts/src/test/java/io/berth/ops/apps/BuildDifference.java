@@ -26,6 +26,7 @@ enum BuildDifference {
     BYTECODE(entry -> entry.isOmitted(".*/__pycache__/.*\\.pyc")),
     PYTHON_COMMANDS(entry -> entry.isAdded("task/bin/cli") || entry.isChanged("task/bin/cli")),
 
+    REGISTRY_LOGINS(entry -> entry.isFrom("serverless.*") && entry.isOmitted("task/\\.npmrc")),
     VIRTUAL_ENVIRONMENT(entry -> entry.isOmitted("task/\\.venv/.*")),
     TOOL_FILES(
             entry ->
