@@ -194,6 +194,28 @@ class SafeDeploymentsTest {
         assertEquals(404, cluster.shown("backend-F").status());
     }
 
+    @Test
+    void shouldDeployWithoutASettingOnlyOnceTheUserHasWaivedThatOne() throws IOException {
+        final String hook =
+                "AutoPublishAlias: live, DeploymentPreference: {Type: AllAtOnce, Hooks: {PreTraffic: test}}";
+        deploy(write("shop", function("F", "Description: checked"))).ok();
+        final Path project = write("shop", function("F", hook));
+        assertSays(
+                1,
+                "so these tests cannot stop a release; to deploy without it, give --force",
+                deploy(project));
+        assertSays(0, "cannot be deployed as it is", deploy(project, "--dry-run"));
+        assertEquals("checked", description());
+
+        deploy(project, "--force").ok();
+        deploy(write("shop", function("F", hook + ", Description: later"))).ok();
+        assertEquals("later", description());
+        assertSays(
+                1,
+                "F.KmsKeyArn: Berth does not encrypt",
+                deploy(write("shop", function("F", hook + ", KmsKeyArn: key"))));
+    }
+
     private void attach(final String pool) {
         cluster.catalog.change(
                 new FunctionName(MemoryCluster.TENANT, pool),

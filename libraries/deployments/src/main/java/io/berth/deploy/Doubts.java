@@ -25,11 +25,11 @@ public final class Doubts {
      *     one that the user means.
      */
     public static List<String> about(
-            final Release current,
             final Plan plan,
             final Application application,
             final Set<String> withoutHandler,
             final boolean isIdentified) {
+        final Release current = plan.current;
         final List<String> doubts = new ArrayList<>();
         final boolean deletes =
                 plan.due().stream()
@@ -74,6 +74,19 @@ public final class Doubts {
                             + REMEDY);
         }
         return doubts;
+    }
+
+    /**
+     * Returns a refusal for each setting that cannot be applied, and that no release has waived.
+     */
+    public static List<String> aboutSettings(final Plan plan, final Application application) {
+        return application.omissions().stream()
+                .filter(one -> one.stops() && !plan.current.waived().contains(one.subject()))
+                .map(
+                        one ->
+                                "%s: %s: %s; to deploy without it, give --force"
+                                        .formatted(one.position(), one.subject(), one.reason()))
+                .toList();
     }
 
     /**

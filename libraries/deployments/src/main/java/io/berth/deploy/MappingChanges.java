@@ -88,6 +88,10 @@ final class MappingChanges {
         if (cluster != null
                 && !spec.filters().isEmpty()
                 && cluster.events.sources().level(cluster.tenant) < Mapping.FILTER_LEVEL) {
+            if (live.stream().map(Mapping::id).anyMatch(wanted.id()::equals)) {
+                throw new IllegalArgumentException(
+                        "it would run without its filters, which need feature level 4: finish the upgrade first");
+            }
             // Release 0.3 deployed the rest of such a template.
             plan.leaveOut(
                     spec.position(),

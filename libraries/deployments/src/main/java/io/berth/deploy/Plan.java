@@ -36,8 +36,8 @@ public final class Plan {
     /** Those of each existing function of which an alias gets a published version. */
     final List<AliasChanges> aliases = new ArrayList<>();
 
-    /** The release that was last deployed completely, whose policies decide what is retained. */
-    final Release current;
+    /** The release that was last deployed completely, or {@link Release#EMPTY}. */
+    public final Release current;
 
     private final List<Release> known;
     private final List<Change> changes = new ArrayList<>();

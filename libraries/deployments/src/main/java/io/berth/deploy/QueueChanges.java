@@ -29,6 +29,11 @@ public final class QueueChanges {
     /** The first failure in each region, so that a silent broker is awaited only once. */
     private final Map<String, String> outages = new HashMap<>();
 
+    /** The refusals for queues that were made by hand, and differ from the template. */
+    private final List<String> mismatches = new ArrayList<>();
+
+    private boolean insists;
+
     QueueChanges(final Plan plan) {
         this.plan = plan;
         cluster = plan.cluster;
@@ -76,6 +81,18 @@ public final class QueueChanges {
     /** Returns the names of the application's queues that the release lacks, and that stay. */
     public List<String> kept() {
         return kept.stream().map(queue -> queue.id().name()).toList();
+    }
+
+    /**
+     * Makes the deployment fail if a queue does not get the settings that are new in the release.
+     */
+    public void insist() {
+        insists = true;
+        plan.addObstacles(mismatches);
+    }
+
+    private boolean isNew(final QueueSpec spec) {
+        return plan.current.queues().stream().map(QueueSpec::queue).noneMatch(spec.queue()::equals);
     }
 
     /** Adds the deletion of the queues that would be kept to the end of the plan. */
@@ -146,6 +163,11 @@ public final class QueueChanges {
         } else if (now.application().isEmpty()) {
             plan.update(Plan.Phase.BROKER_QUEUES, resource, new Differences(), null);
             final List<String> found = differences(now.queue(), spec.queue(), List.of()).list();
+            if (!found.isEmpty() && isNew(spec)) {
+                mismatches.add(
+                        "%s: %s was not created by Berth, and differs from the template: change its %s, or give --force to use it as it is"
+                                .formatted(spec.position(), resource, String.join("; ", found)));
+            }
             notes.add(
                     "%s was not created by Berth, so it is used as it is.%s"
                             .formatted(
@@ -260,13 +282,18 @@ public final class QueueChanges {
         failure.ifPresent(reason -> cluster.warn(resourceOf(wanted) + " is left out: " + reason));
     }
 
-    /** A change that the broker cannot make only warns, since it would also fail each rollback. */
+    /** In a rollback, a change that the broker cannot make only warns. */
     private void check(final QueueSpec spec, final BrokerQueue wanted, final BrokerQueueState now) {
         if (!isOwn(now) && !now.application().isEmpty()) {
             throw new Failure(takenBy(now));
         }
         final Plan.Resource resource = resourceOf(wanted);
         for (final String difference : differences(now.queue(), wanted, List.of()).list()) {
+            if (insists && isNew(spec)) {
+                throw new Failure(
+                        "the broker refuses to change its %s: give the queue another QueueName, or give --force to use it as it is"
+                                .formatted(difference));
+            }
             cluster.warn("%s: the broker refuses to change its %s".formatted(resource, difference));
         }
         spec.queue().attributes().keySet().stream()

@@ -25,6 +25,8 @@ import java.util.stream.Stream;
  * @param functionCode the zips and images by function name. A dry run may lack some.
  * @param parameters the values that were given, which the next deployment uses again.
  * @param leftOut the subjects of the omissions that matter, so that a new one can be recognised.
+ * @param waived the subjects of the omissions that stop a deployment. The user has consented to
+ *     them, so they do not stop the next one.
  */
 public record Release(
         List<FunctionSpec> functions,
@@ -37,11 +39,12 @@ public record Release(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<QueueSpec> queues,
         Map<String, String> outputs,
         Map<String, String> parameters,
-        List<String> leftOut) {
+        List<String> leftOut,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> waived) {
     public static final Release EMPTY =
             new Release(
                     List.of(), Map.of(), List.of(), Map.of(), List.of(), List.of(), List.of(),
-                    List.of(), Map.of(), Map.of(), List.of());
+                    List.of(), Map.of(), Map.of(), List.of(), List.of());
 
     /** A zip or an image in the code store. Only an image has an {@code imageUri}. */
     public record Code(
@@ -77,6 +80,7 @@ public record Release(
         outputs = new TreeMap<>(outputs);
         parameters = Map.copyOf(parameters);
         leftOut = List.copyOf(leftOut);
+        waived = waived == null ? List.of() : List.copyOf(waived);
     }
 
     public static Release of(
@@ -111,6 +115,12 @@ public record Release(
                         .filter(Omission::matters)
                         .map(Omission::subject)
                         .filter(subject -> !subject.startsWith("parameter "))
+                        .distinct()
+                        .sorted()
+                        .toList(),
+                application.omissions().stream()
+                        .filter(Omission::stops)
+                        .map(Omission::subject)
                         .distinct()
                         .sorted()
                         .toList());

@@ -67,8 +67,9 @@ class DeploymentPreferenceTest {
                                 + template(
                                         "{Alarms: [!ImportValue alarm], Hooks: {PreTraffic: !ImportValue hook}}"));
         assertEquals(new TrafficShift(List.of(10), Duration.ofMinutes(5)), shiftOf(application));
-        assertEquals(List.of("Fn.DeploymentPreference.Hooks"), omitted(application, true));
-        assertEquals(List.of("Fn.DeploymentPreference.Alarms"), omitted(application, false));
+        assertEquals(
+                List.of("Fn.DeploymentPreference.Alarms", "Fn.DeploymentPreference.Hooks"),
+                omitted(application, true));
         assertEquals(List.of(), missing(application));
     }
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Reads templates from text, and shortens plans to lines that tests can compare. */
 public final class Plans {
@@ -58,6 +59,14 @@ public final class Plans {
                 .filter(one -> one.matters() == matters)
                 .map(Omission::subject)
                 .toList();
+    }
+
+    /** Returns the subjects of the omissions that stop a deployment. */
+    public static String stopping(final Application plan) {
+        return plan.omissions().stream()
+                .filter(Omission::stops)
+                .map(Omission::subject)
+                .collect(Collectors.joining(", "));
     }
 
     static Path resource(final String name) {

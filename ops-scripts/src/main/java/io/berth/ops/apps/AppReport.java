@@ -161,7 +161,9 @@ final class AppReport {
                                                 "reason",
                                                 one.reason(),
                                                 "matters",
-                                                one.matters()))
+                                                one.matters(),
+                                                "stops",
+                                                one.stops()))
                         .toList());
     }
 

@@ -74,7 +74,7 @@ public final class DeployCommand extends AppCommand {
     @Option(
             names = "--force",
             description =
-                    "Deploy even if the plan looks like a mistake, such as a misspelt key that would delete a function.")
+                    "Deploy without the settings that Berth cannot apply, which later deployments remember, and even if the plan looks like a mistake.")
     private boolean isForced;
 
     @Option(
@@ -165,6 +165,11 @@ public final class DeployCommand extends AppCommand {
             if (local.isNew()) {
                 // A cluster is not created for an application that cannot be deployed.
                 prepare(packs, null, Map.of());
+                final Plan plan = planOf(packs, null);
+                if (!plan.obstacles().isEmpty()) {
+                    writeJson(show(plan, packs, null).json);
+                    Transition.requireNoObstacle(plan);
+                }
             }
             hasStarted |= local.start();
             nameCell(connection.name());
@@ -348,10 +353,9 @@ public final class DeployCommand extends AppCommand {
                                 application, packs.functionCode(), packs.layerCode(), parameters),
                         record,
                         cluster);
-        if (cluster == null) {
-            return plan;
+        if (cluster != null) {
+            plan.deleteOldVersions();
         }
-        plan.deleteOldVersions();
         if (!takesOver) {
             plan.addObstacles(
                     Doubts.aboutOrigin(
@@ -360,15 +364,17 @@ public final class DeployCommand extends AppCommand {
                             source.origin(),
                             source.isNamed()));
         }
-        final Release current = cluster.apps.load(record.current()).orElse(null);
-        if (current != null && !isForced && application.missing().isEmpty()) {
-            plan.addObstacles(
-                    Doubts.about(
-                            current,
-                            plan,
-                            application,
-                            packs.withoutHandler(),
-                            isIdentified(current)));
+        if (!isForced && application.missing().isEmpty()) {
+            if (cluster != null && record.current() != null) {
+                plan.addObstacles(
+                        Doubts.about(
+                                plan,
+                                application,
+                                packs.withoutHandler(),
+                                isIdentified(plan.current)));
+            }
+            plan.addObstacles(Doubts.aboutSettings(plan, application));
+            plan.queues.insist();
         }
         return plan;
     }
@@ -421,8 +427,8 @@ public final class DeployCommand extends AppCommand {
             Checks.check(
                     !plan.changes().isEmpty() || record.current() != null,
                     "nothing was changed: " + PlanReport.NOTHING);
-            final Release current = cluster.apps.load(record.current()).orElse(null);
-            final boolean isSame = current != null && ReleaseFile.isSame(current, plan.wanted);
+            final boolean isSame =
+                    plan.current != Release.EMPTY && ReleaseFile.isSame(plan.current, plan.wanted);
             final boolean changes = !isSame || !plan.due().isEmpty() || record.holder() != null;
             final Origin origin = source.origin().succeeding(takesOver ? null : record.origin());
             if (changes) {

@@ -157,6 +157,20 @@ class DeployCommandTest {
     }
 
     @Test
+    void shouldStartNoClusterForASettingThatCannotBeApplied() throws IOException {
+        write(
+                "python3.12",
+                "Events: {A: {Type: Api, Properties: {Method: post, Path: /, RequestModel: {Model: m, ValidateBody: true}}}}");
+        Files.createFile(Files.createDirectory(dir.resolve("src")).resolve("app.py"));
+        assertEquals(1, deploy("--no-build"));
+        assertHas(
+                said,
+                "berth: nothing was changed: "
+                        + dir.resolve("template.yaml")
+                        + ":7: Main.Events.A.RequestModel: Berth does not validate requests");
+    }
+
+    @Test
     void shouldRefuseAStageForASamTemplate() throws IOException {
         write("python3.12", "");
         assertEquals(2, deploy("--stage=prod"));

@@ -100,8 +100,9 @@ class ApplicationsTest extends Applications {
         assertLacks(plan, "hush");
         assertEquals(audit, berth.ok("audit"));
 
+        assertRefused(berth.run("deploy --parameter Curency=USD", EXAMPLE), "parameter Curency");
         assertHasRow(
-                berth.ok("deploy --parameter Currency=USD --parameter Typo=1", EXAMPLE),
+                berth.ok("deploy --parameter Currency=USD --parameter Typo=1 --force", EXAMPLE),
                 "parameter Typo");
         assertHasRow(berth.ok("deploy --dry-run", EXAMPLE), "The plan is complete.");
         berth.ok("functions set shop-Products --memory 512 --keep-alive 7m");
@@ -110,7 +111,7 @@ class ApplicationsTest extends Applications {
                 "change function shop-Products: memory from 512 MB to 128 MB\n");
         assertHasRow(send(host, "GET /products/tea"), "4 USD");
         assertHasRow(berth.ok("functions describe shop-Products"), " 7m");
-        assertHasRow(berth.ok("apps list"), "shop deployed 2");
+        assertHasRow(berth.ok("apps list"), "shop deployed 3");
     }
 
     @Test

@@ -154,11 +154,9 @@ final class Attachments {
         }
         if (callee.qualifier() != null) {
             addAlias(callee, true, function.properties());
-        } else if (function.get(DeploymentPreferences.KEY).isPresent()) {
+        } else if (DeploymentPreferences.isEnabled(function.get(DeploymentPreferences.KEY))) {
             function.get(DeploymentPreferences.KEY)
-                    .leaveOut(
-                            "a rollout needs AutoPublishAlias, so all traffic moves at once",
-                            false);
+                    .refuse("a rollout needs AutoPublishAlias, so all traffic moves at once");
         }
         if (function.get("FunctionUrlConfig").isPresent()) {
             addUrl(callee, function.get("FunctionUrlConfig"), true);
@@ -178,7 +176,7 @@ final class Attachments {
         final boolean refersToVersion = version.resource() != null;
         final String number = refersToVersion ? "" : version.text();
         if (number.matches("\\d+")) {
-            version.note("the alias follows the deployed code, not the version " + number, true);
+            version.refuse("the alias follows the deployed code, not the version " + number);
         }
         addAlias(
                 Callee.named(callee.function() + ':' + name),
@@ -292,7 +290,7 @@ final class Attachments {
                         ? Callee.of(stack, arn)
                         : Callee.none("a destination in Berth is a function or an SQS queue");
         if (!callee.exists()) {
-            config.leaveOut(callee.obstacle(), true);
+            config.refuse(callee.obstacle());
         }
         return callee.exists() ? callee.name() : "";
     }

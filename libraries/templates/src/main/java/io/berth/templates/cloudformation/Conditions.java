@@ -53,7 +53,7 @@ final class Conditions {
         return results.get(key);
     }
 
-    private Truth of(final Node node) {
+    Truth of(final Node node) {
         return stack.budget().nested(node, () -> evaluate(node));
     }
 
@@ -76,6 +76,17 @@ final class Conditions {
             final Set<MissingValue> needs = new LinkedHashSet<>();
             final String left = comparable(sides.get(0), needs);
             return new Truth(left.equals(comparable(sides.get(1), needs)), needs);
+        }
+        if (node.has("Fn::Contains")) {
+            final List<Node> arguments = Evaluator.arguments(node.get("Fn::Contains"), 2, 2);
+            final Value list = stack.evaluator().evaluate(arguments.get(0));
+            final Set<MissingValue> needs = new LinkedHashSet<>(list.missing());
+            final String sought = comparable(arguments.get(1), needs);
+            return new Truth(
+                    list.isKnown()
+                            && list.node().items().stream()
+                                    .anyMatch(item -> item.text("").equals(sought)),
+                    needs);
         }
         final Value value = stack.evaluator().evaluate(node);
         return new Truth(value.isKnown() && value.node().bool(), value.missing());

@@ -18,31 +18,37 @@ final class DeploymentPreferences {
 
     private DeploymentPreferences() {}
 
+    /** Accepts a preference that is turned off, and returns whether there is any other. */
+    static boolean isEnabled(final Property preference) {
+        if (preference.isMap() && textOf(preference.get("Enabled")).equalsIgnoreCase("false")) {
+            preference.accept();
+            return false;
+        }
+        return preference.isPresent();
+    }
+
     /** Returns null if all traffic moves at once. */
     static TrafficShift read(final Property preference) {
-        if (!preference.isPresent()) {
+        if (!isEnabled(preference)) {
             return null;
         }
         if (!preference.isMap()) {
-            preference.leaveOut("it is not written out, so all traffic moves at once", false);
+            preference.refuse("it is not written out, so all traffic moves at once");
             return null;
         }
-        if (textOf(preference.get("Enabled")).equalsIgnoreCase("false")) {
-            preference.accept();
-            return null;
-        }
-        for (final Property part : preference.entries()) {
+        for (final Property part :
+                preference.entries().stream().filter(Property::isPresent).toList()) {
             switch (part.key()) {
                 case "Type", "Enabled" -> part.accept();
                 case "Hooks" ->
-                        part.leaveOut(
-                                "Berth calls no hooks, so these tests do not guard the deployment",
-                                true);
+                        part.refuse(
+                                "Berth calls no PreTraffic or PostTraffic hook, so these tests cannot stop a release");
                 case "Alarms" ->
-                        part.leaveOut(
-                                "a rollout compares the errors and latency of both versions instead",
-                                false);
-                default -> part.leaveOut("Berth's rollouts do not use CodeDeploy", false);
+                        part.refuse(
+                                "Berth watches no alarms, and a rollout compares only the errors and latency of both versions");
+                case "Role", "TriggerConfigurations", "PassthroughCondition" ->
+                        part.leaveOut("Berth's rollouts do not use CodeDeploy", false);
+                default -> part.refuse("Berth does not support this setting here");
             }
         }
         return shiftOf(preference.get("Type"));
@@ -52,9 +58,8 @@ final class DeploymentPreferences {
         final Matcher name = GRADUAL.matcher(textOf(type));
         if (!name.matches()) {
             if (!textOf(type).matches(PREFIX + "AllAtOnce")) {
-                type.note(
-                        "all traffic moves at once: for a rollout, give a type such as Canary10Percent5Minutes or Linear10PercentEvery1Minute",
-                        true);
+                type.refuse(
+                        "all traffic moves at once: for a rollout, give a type such as Canary10Percent5Minutes or Linear10PercentEvery1Minute");
             }
             return null;
         }

@@ -238,7 +238,7 @@ final class Functions {
         final String service = Callee.serviceOf(stack, arn);
         if (config.get("Type").text("").equals("SNS")
                 || !service.isEmpty() && !service.equals("sqs")) {
-            config.leaveOut("Berth sends dead letters only to SQS queues", true);
+            config.refuse("Berth sends dead letters only to SQS queues");
             return "";
         }
         return Callee.queueArn(stack, arn);

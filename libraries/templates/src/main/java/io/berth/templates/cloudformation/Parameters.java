@@ -212,6 +212,7 @@ final class Parameters {
                                 declares(name)
                                         ? "nothing that is deployed uses it"
                                         : "the template has no use for a value with this name: check its spelling",
+                                !declares(name),
                                 !declares(name)));
             }
         }

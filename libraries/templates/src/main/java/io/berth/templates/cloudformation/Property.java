@@ -128,9 +128,14 @@ final class Property {
 
     /** Returns the words in the unevaluated value, among which are the IDs that it refers to. */
     List<String> words() {
+        return List.of(json().split("[^\\w-]+"));
+    }
+
+    /** Returns the unevaluated value as JSON. */
+    String json() {
         final String text = selected().toString();
         stack.budget().spendOn(written, text);
-        return List.of(text.split("[^\\w-]+"));
+        return text;
     }
 
     /** Returns the values of a map, without those that are absent. */
@@ -314,18 +319,36 @@ final class Property {
 
     /** Reports that this is deployed, but not as written. */
     void note(final String reason, final boolean matters) {
-        final Node type = written.has("Type") ? written.get("Type") : written;
-        final String subject =
-                written.has("Type") && type.isScalar() ? path + " (" + type.text() + ")" : path;
-        omissions.add(new Omission(position(), subject, reason, matters));
+        omissions.add(new Omission(position(), subject(), reason, matters));
+    }
+
+    private String subject() {
+        return written.has("Type") && written.get("Type").isScalar()
+                ? path + " (" + written.get("Type").text() + ")"
+                : path;
+    }
+
+    /** Leaves this out, which {@link Omission#stops stops} a deployment. */
+    void refuse(final String reason) {
+        leaveOut(Omission.stopping(position(), subject(), reason));
     }
 
     /** Reports that this is left out, with everything in it. The first reason counts. */
     void leaveOut(final String reason, final boolean matters) {
+        leaveOut(new Omission(position(), subject(), reason, matters));
+    }
+
+    void leaveOut(final Reasons.Reason reason) {
+        leaveOut(
+                new Omission(
+                        position(), subject(), reason.text(), reason.matters(), reason.stops()));
+    }
+
+    private void leaveOut(final Omission omission) {
         if (!isLeftOut) {
-            note(reason, matters);
+            omissions.add(omission);
             isLeftOut = true;
-            whyLeftOut = reason;
+            whyLeftOut = omission.reason();
         }
     }
 
@@ -347,12 +370,11 @@ final class Property {
     }
 
     private void leaveOutAsUnused() {
-        final Reasons.Reason reason =
+        leaveOut(
                 Reasons.ofProperty(
-                        key,
+                        this,
                         parent == null ? Set.of() : parent.children.keySet(),
-                        stack.unknownKeys());
-        leaveOut(reason.text(), reason.matters());
+                        stack.unknownKeys()));
     }
 
     /** Returns the parts that have been neither used nor left out. */

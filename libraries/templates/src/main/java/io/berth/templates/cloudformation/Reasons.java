@@ -6,15 +6,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Says why a type of resource or a property has no effect, and whether that matters. */
 final class Reasons {
     /** See {@link Omission}. */
-    record Reason(String text, boolean matters) {}
+    record Reason(String text, boolean matters, boolean stops) {}
+
+    /** A property that stops a deployment if its value, as JSON, contains a match. */
+    private record Guard(Pattern value, String text) {}
 
     private static final Map<String, Reason> TYPES = new HashMap<>();
     private static final Map<String, Reason> PROPERTIES = new HashMap<>();
+
+    private static final Map<String, Guard> GUARDS = new HashMap<>();
 
     private static final List<String> DEPLOYED_TYPES =
             Stream.of(
@@ -42,6 +48,11 @@ final class Reasons {
     private static final String NETWORK = "functions use the network of their worker";
     private static final String NO_ROUTE = "no deployed route uses it";
     private static final String NO_KEYS = "Berth has no API keys or usage plans";
+    private static final String UNCHECKED =
+            "Berth does not validate requests, so the function gets invalid ones too";
+    private static final String NO_MAPPING = "Berth passes requests and responses on unchanged";
+    private static final String BROKER_ENCRYPTS =
+            "the broker's own settings decide about encryption";
     private static final String NO_VALIDATION =
             "Berth does not validate or transform requests and responses";
 
@@ -212,28 +223,45 @@ final class Reasons {
                 """
                 UsagePlan ApiKeySourceType ApiKeySelectionExpression
                 AddApiKeyRequiredToCorsPreflight x-amazon-apigateway-api-key-source""");
-        put(PROPERTIES, "functions cannot mount EFS", true, "FileSystemConfigs");
-        put(PROPERTIES, "a site has one stage, which gets all requests", true, "CanarySetting");
+
         put(
                 PROPERTIES,
                 NO_VALIDATION,
                 true,
                 """
-                RequestModel RequestModels RequestParameters RequestValidatorId RequestTemplates
-                ResponseParameters ResponseTemplates IntegrationResponses GatewayResponses
-                x-amazon-apigateway-request-validator x-amazon-apigateway-request-validators
+                RequestModel RequestModels RequestParameters requestParameters RequestTemplates requestTemplates ResponseTemplates IntegrationResponses GatewayResponses
+                x-amazon-apigateway-request-validators
                 x-amazon-apigateway-gateway-responses""");
 
-        put(
-                PROPERTIES,
+        put(PROPERTIES, BROKER_ENCRYPTS, true, "KmsDataKeyReusePeriodSeconds SqsManagedSseEnabled");
+
+        guard("", "functions cannot mount EFS", "FileSystemConfigs");
+        guard("", "a site has one stage, which gets all requests", "CanarySetting");
+        guard(
+                "",
                 "Berth does not encrypt settings with KMS",
-                true,
                 "KmsKeyArn KMSKeyArn SourceKMSKeyArn");
-        put(
-                PROPERTIES,
-                "the broker's own settings decide about encryption",
-                true,
-                "KmsMasterKeyId KmsDataKeyReusePeriodSeconds SqsManagedSseEnabled");
+        guard("", BROKER_ENCRYPTS, "KmsMasterKeyId");
+        guard("^(?!\"?false)", BROKER_ENCRYPTS, "SqsManagedSseEnabled");
+        guard("", UNCHECKED, "RequestValidatorId x-amazon-apigateway-request-validator");
+        guard("\"Validate\\w+\":(?!\"?false)", UNCHECKED, "RequestModel");
+        guard("", NO_MAPPING, "ResponseParameters responseParameters");
+        guard(
+                "\"(?:integration\\.request\\.header|append:|overwrite:|remove:)",
+                NO_MAPPING,
+                "RequestParameters requestParameters");
+        guard(
+                "Throttling",
+                "Berth does not throttle routes: limit their functions with ReservedConcurrentExecutions",
+                "MethodSettings RouteSettings DefaultRouteSettings");
+        guard(
+                "^(?!\"Delete\")",
+                "Berth retains only functions, versions, layers and queues",
+                "DeletionPolicy UpdateReplacePolicy");
+        guard(
+                "CodeDeployLambdaAliasUpdate",
+                "Berth does not use CodeDeploy, so all traffic moves at once, without hooks or alarms",
+                "UpdatePolicy");
     }
 
     private Reasons() {}
@@ -244,7 +272,15 @@ final class Reasons {
             final boolean matters,
             final String keys) {
         for (final String key : keys.split("\\s+")) {
-            table.put(key, new Reason(text, matters));
+            table.put(key, new Reason(text, matters, false));
+        }
+    }
+
+    /** A value that does not match needs an ordinary reason too. */
+    private static void guard(final String value, final String text, final String keys) {
+        for (final String key : keys.split(" ")) {
+            GUARDS.put(key, new Guard(Pattern.compile(value), text));
+            PROPERTIES.putIfAbsent(key, new Reason(text, true, true));
         }
     }
 
@@ -260,15 +296,25 @@ final class Reasons {
                                 .filter(near -> !near.equals(type))
                                 .map(near -> "check its spelling, which resembles " + near)
                                 .orElse("provide it elsewhere"),
-                true);
+                true,
+                false);
     }
 
-    /** {@code asked} are the keys that readers have looked for beside this one. */
+    /**
+     * An unknown key stops a deployment, since it could mean anything.
+     *
+     * @param asked the keys that readers have looked for beside this one.
+     */
     static Reason ofProperty(
-            final String key, final Set<String> asked, final UnknownKeys unknownKeys) {
+            final Property property, final Set<String> asked, final UnknownKeys unknownKeys) {
+        final String key = property.key();
+        final Guard guard = GUARDS.get(key);
+        if (guard != null && guard.value().matcher(property.json()).find()) {
+            return new Reason(guard.text(), true, true);
+        }
         return knows(key)
                 ? PROPERTIES.get(key)
-                : new Reason(unknownKeys.explain(key, asked, PROPERTIES.keySet()), true);
+                : new Reason(unknownKeys.explain(key, asked, PROPERTIES.keySet()), true, true);
     }
 
     static boolean knows(final String property) {

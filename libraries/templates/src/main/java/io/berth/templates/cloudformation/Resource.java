@@ -89,6 +89,10 @@ public final class Resource {
             needs.addAll(condition.missing());
             entry.leaveOut("its condition depends on a value that is missing", false);
         }
+        if (type.equals("AWS::Logs::LogGroup")
+                && written.get("Properties").has("DataProtectionPolicy")) {
+            entry.refuse("Berth does not mask data in logs");
+        }
         if (!isClaimed) {
             final Reasons.Reason reason = Reasons.ofType(type);
             entry.leaveOut(reason.text() + LostTriggers.of(stack, type, written), reason.matters());

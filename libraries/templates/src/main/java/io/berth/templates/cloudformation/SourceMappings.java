@@ -127,8 +127,7 @@ final class SourceMappings {
                     .withFilters(filters)
                     .checkFilters(Mapping.FILTER_LEVEL);
         } catch (final IllegalArgumentException invalid) {
-            // Release 0.3 deployed the rest of such a template.
-            entry.leaveOut(invalid.getMessage(), true);
+            entry.refuse(invalid.getMessage());
             return;
         }
         final Mapping.Batching batching = batching(properties, source.kind());

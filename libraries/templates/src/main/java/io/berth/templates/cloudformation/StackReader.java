@@ -106,6 +106,7 @@ public final class StackReader {
         final Set<MissingValue> needs = new LinkedHashSet<>();
         stack.report(omissions, needs);
         final Map<String, String> outputs = outputs(stack, template.get("Outputs"), omissions);
+        Rules.check(stack, template.get("Rules"), omissions);
         omissions.addAll(stack.parameters().unused());
         checkRegion(template, stack.region(), omissions);
         final Map<String, MissingValue> missing = new LinkedHashMap<>();
@@ -141,7 +142,7 @@ public final class StackReader {
                                                 + name
                                                 + ": check its spelling and its indentation");
                             }
-                            if (name.equals("Rules") || name.equals("Hooks")) {
+                            if (name.equals("Hooks")) {
                                 omissions.add(
                                         new Omission(
                                                 section.position(),
@@ -165,12 +166,11 @@ public final class StackReader {
             final Node template, final String region, final List<Omission> omissions) {
         if (!Arn.isRegion(region)) {
             omissions.add(
-                    new Omission(
+                    Omission.stopping(
                             template.position(),
                             "the region",
                             "'%s' is not the name of a region, so the functions get %s: give a name such as eu-west-1 with --region"
-                                    .formatted(region, Arn.DEFAULT_REGION),
-                            true));
+                                    .formatted(region, Arn.DEFAULT_REGION)));
         }
     }
 

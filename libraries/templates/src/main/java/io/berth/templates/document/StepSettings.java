@@ -33,11 +33,10 @@ public final class StepSettings {
                 directory = needed.apply(value);
             } else {
                 omissions.accept(
-                        new Omission(
+                        Omission.stopping(
                                 value.position(),
                                 key,
-                                "Berth knows only the settings BuildCommand and BuildDirectory: check the spelling",
-                                true));
+                                "Berth knows only the settings BuildCommand and BuildDirectory: check the spelling"));
             }
         }
         return command.text("").isBlank()

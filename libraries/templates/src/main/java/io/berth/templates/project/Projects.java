@@ -95,11 +95,10 @@ final class Projects {
                         .ifPresent(
                                 misplaced ->
                                         omissions.accept(
-                                                new Omission(
+                                                Omission.stopping(
                                                         misplaced.position(),
                                                         "Metadata.Berth",
-                                                        "one build step serves all functions: move it to the Metadata at the top of the template",
-                                                        true)));
+                                                        "one build step serves all functions: move it to the Metadata at the top of the template")));
             }
         }
         return StepSettings.keyIn(root.get("Metadata"))

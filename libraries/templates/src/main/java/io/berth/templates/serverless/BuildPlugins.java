@@ -120,7 +120,7 @@ final class BuildPlugins {
                                 "this only affects how the plugin runs");
             } else if (!PASSED_ON.contains(key) && !key.matches(READ_HERE)) {
                 service.findings()
-                        .omit(
+                        .refuse(
                                 settings.get(key),
                                 "esbuild's " + key,
                                 "Berth does not apply this setting");
@@ -141,7 +141,7 @@ final class BuildPlugins {
                                                 "Berth installs the packages for its workers itself");
                             } else if (!key.equals(BuildSettings.WSGI_APP)) {
                                 service.findings()
-                                        .omit(
+                                        .refuse(
                                                 value,
                                                 "custom.wsgi." + key,
                                                 "Berth does not apply this setting");

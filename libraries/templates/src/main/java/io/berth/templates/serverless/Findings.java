@@ -112,7 +112,12 @@ final class Findings {
         return List.copyOf(missing.values());
     }
 
-    /** Reports something without which the application behaves differently. */
+    /** Reports a setting whose loss {@link Omission#stops stops} a deployment. */
+    void refuse(final Node node, final String subject, final String reason) {
+        omissions.add(Omission.stopping(node.position(), subject, reason));
+    }
+
+    /** Reports a part of the application that is plainly absent or closed. */
     void omit(final Node node, final String subject, final String reason) {
         omissions.add(new Omission(node.position(), subject, reason, true));
     }

@@ -161,7 +161,7 @@ final class HttpApi {
                 Nodes.ref(first, ID),
                 "StageName",
                 "$default");
-        settings.omit(
+        settings.refuse(
                 "id",
                 "services cannot share an API in Berth, so these routes get a host of their own, without the shared API's settings");
         settings.note("name", "a site is named after its application");

@@ -85,7 +85,7 @@ final class Plugins {
         } else if (SHRINKER.matcher(name).find()) {
             findings.note(plugin, subject, notRun + "this one makes the package smaller");
         } else if (name.contains("dotenv")) {
-            findings.omit(
+            findings.refuse(
                     plugin,
                     subject,
                     notRun
@@ -93,12 +93,21 @@ final class Plugins {
         } else if (name.contains("domain-manager")) {
             findings.omit(plugin, subject, notRun + "add the custom host with 'berth routes'");
         } else {
-            findings.omit(plugin, subject, notRun + "whatever this one adds or changes is missing");
+            findings.refuse(
+                    plugin, subject, notRun + "whatever this one adds or changes is missing");
         }
     }
 
     private void reportReplacement(final Node plugin, final String subject, final String name) {
         final boolean isBundler = BuildPlugins.BUNDLER.matcher(name).find();
+        if (name.contains("webpack") && !hasOutput() && !hasArtifact()) {
+            service.findings()
+                    .refuse(
+                            plugin,
+                            subject,
+                            "Berth compiles the code with esbuild instead, without webpack's settings, so run 'serverless package' first");
+            return;
+        }
         service.findings()
                 .note(
                         plugin,
@@ -126,15 +135,20 @@ final class Plugins {
     }
 
     private void reportBuilder(final Node node, final String subject, final String reason) {
-        if (service.root().node().get("package").has("artifact")) {
+        if (hasArtifact()) {
             service.findings()
                     .note(node, subject, reason + ", so package.artifact must be its result");
         } else if (hasOutput()) {
             service.findings()
                     .note(node, subject, reason + ", so its result in " + OUTPUT + " is deployed");
         } else {
-            service.findings().omit(node, subject, reason + ", so run 'serverless package' first");
+            service.findings()
+                    .refuse(node, subject, reason + ", so run 'serverless package' first");
         }
+    }
+
+    private boolean hasArtifact() {
+        return service.root().node().get("package").has("artifact");
     }
 
     private boolean hasOutput() {

@@ -66,7 +66,7 @@ final class PythonPlugin {
             return;
         }
         if (key.matches("dockerExtraFiles|dockerFile|dockerImage")) {
-            findings.omit(
+            findings.refuse(
                     value,
                     subject,
                     "Berth installs wheels without a container, so whatever the image adds is missing");
@@ -75,14 +75,14 @@ final class PythonPlugin {
         } else if (key.matches(SHRINKING)) {
             findings.note(value, subject, "Berth deploys all packages whole");
         } else if (key.equals("pipCmdExtraArgs")) {
-            findings.omit(
+            findings.refuse(
                     value,
                     subject,
                     "Berth does not pass these on: put options such as an index in the requirements file");
         } else if (key.equals("layer") && !hasLayer) {
             findings.note(value, subject, "no function gets this layer, so each has the packages");
         } else if (!key.matches(APPLIED)) {
-            findings.omit(value, subject, "Berth does not apply this setting");
+            findings.refuse(value, subject, "Berth does not apply this setting");
         }
     }
 
@@ -193,7 +193,7 @@ final class PythonPlugin {
             if (item.isScalar() && item.text().matches("[\\w.,-]+")) {
                 names.add(item.text());
             } else {
-                service.findings().omit(item, "an item of " + key, "it is no name of a group");
+                service.findings().refuse(item, "an item of " + key, "it is no name of a group");
             }
         }
         return names.isEmpty() ? "" : " --" + option + '=' + String.join(",", names);
@@ -205,7 +205,7 @@ final class PythonPlugin {
                         ? Service.pathOf(service.root().node(), written).toAbsolutePath()
                         : null;
         if (path == null || !Files.isDirectory(path)) {
-            service.findings().omit(written, "vendor", "it is no directory: correct the path");
+            service.findings().refuse(written, "vendor", "it is no directory: correct the path");
             return Stream.empty();
         }
         return Stream.of(

@@ -136,12 +136,23 @@ final class RestApi {
 
     private void reportValidation(final Section request) {
         final String reason = "Berth does not validate requests, so the function must";
-        request.omit("schema", reason);
-        request.omit("schemas", reason);
+        request.refuse("schema", reason);
+        request.refuse("schemas", reason);
         final Section parameters = request.section("parameters");
         parameters.note("paths", "a route matches only if its path parameters are present");
-        parameters.omit("querystrings", reason);
-        parameters.omit("headers", reason);
+        for (final String place : List.of("querystrings", "headers")) {
+            if (isOptional(parameters.needed(place))) {
+                parameters.note(place, "none of them is required");
+            } else {
+                parameters.refuse(place, reason);
+            }
+        }
+    }
+
+    private static boolean isOptional(final Node parameters) {
+        return parameters.isMap()
+                && parameters.entries().values().stream()
+                        .allMatch(one -> one.isScalar() && one.text().equalsIgnoreCase("false"));
     }
 
     private String methodId(final String path, final String method) {
@@ -304,7 +315,7 @@ final class RestApi {
                 Nodes.ref(first, ID),
                 "StageName",
                 service.stage());
-        gateway.omit(
+        gateway.refuse(
                 "restApiId",
                 "services cannot share an API in Berth, so these routes get a host of their own, without the shared API's settings");
         gateway.note("restApiRootResourceId", "the routes start at the root of their own host");

@@ -103,7 +103,14 @@ final class Section {
         return children.computeIfAbsent(name, any -> new Section(value, pathOf(name), findings));
     }
 
-    /** Reports a key without which the application behaves differently, if it is set. */
+    /** Reports a key whose loss stops a deployment, if it is set. */
+    void refuse(final String key, final String reason) {
+        if (!get(key).isAbsent()) {
+            findings.refuse(get(key), pathOf(key), reason);
+        }
+    }
+
+    /** Reports a key for a part that is plainly absent or closed, if it is set. */
     void omit(final String key, final String reason) {
         if (!get(key).isAbsent()) {
             findings.omit(get(key), pathOf(key), reason);
@@ -125,8 +132,8 @@ final class Section {
     }
 
     /** Reports a key that is not among the {@code known} ones either. */
-    void omitUnknown(final String key, final Set<String> known) {
-        omit(key, findings.unknownKeys.explain(key, read, known));
+    void refuseUnknown(final String key, final Set<String> known) {
+        refuse(key, findings.unknownKeys.explain(key, read, known));
     }
 
     /** Reports the keys that nothing has read, here and in all sections below. */

@@ -9,6 +9,7 @@ final class UnusedKeys {
     /** The reasons for keys that an application does not need. */
     private static final Map<String, String> HARMLESS = new HashMap<>();
 
+    /** The reasons for keys whose loss stops a deployment. */
     private static final Map<String, String> IMPORTANT = new HashMap<>();
 
     private static final Pattern PROTECTION =
@@ -22,7 +23,7 @@ final class UnusedKeys {
         add(
                 HARMLESS,
                 "this only affects how the framework deploys to AWS",
-                "profile accountId stackName stackTags stackPolicy notificationArns deploymentBucket deploymentPrefix deploymentMethod disableRollback rollbackConfiguration lambdaHashingVersion");
+                "profile accountId stackName stackTags notificationArns deploymentBucket deploymentPrefix deploymentMethod disableRollback lambdaHashingVersion");
         add(
                 HARMLESS,
                 "this only affects the framework's command line or dashboard",
@@ -30,10 +31,10 @@ final class UnusedKeys {
         add(
                 HARMLESS,
                 "workers keep the logs of functions, and front ends an access log",
-                "logs logRetentionInDays logDataProtectionPolicy disableLogs");
+                "logs logRetentionInDays disableLogs");
         add(HARMLESS, "Berth has metrics and traces of its own", "tracing metrics");
         add(HARMLESS, "functions use the network of their worker", "vpc");
-        add(HARMLESS, "Berth does not use AWS KMS", "kmsKeyArn awsKmsKeyArn");
+
         add(HARMLESS, "functions use the runtime that their worker has", "runtimeManagement");
         add(
                 HARMLESS,
@@ -45,10 +46,12 @@ final class UnusedKeys {
                 "apiName description operationId documentation licenseInfo shouldStartNameWithService useProviderTags");
         add(HARMLESS, "Berth does not compress responses", "minimumCompressionSize");
         add(HARMLESS, "Berth does not check a layer's architecture", "compatibleArchitectures");
+        add(IMPORTANT, "Berth does not use AWS KMS", "kmsKeyArn awsKmsKeyArn");
+        add(IMPORTANT, "Berth does not mask data in logs", "logDataProtectionPolicy");
         add(
                 IMPORTANT,
-                "Berth has no API keys, so routes with 'private: true' are closed",
-                "apiKeys apiKeySourceType usagePlan");
+                "Berth's deployments obey no stack policy or alarm",
+                "stackPolicy rollbackConfiguration");
         add(
                 IMPORTANT,
                 "all traffic moves at once; to move it gradually, use 'berth functions rollout'",
@@ -76,12 +79,16 @@ final class UnusedKeys {
     }
 
     static void report(final Section section, final String key) {
-        if (HARMLESS.containsKey(key)) {
+        if (key.equals("disableLogs") && Nodes.isOn(section.get(key))) {
+            section.refuse(key, "workers keep the logs of every function");
+        } else if (HARMLESS.containsKey(key)) {
             section.note(key, HARMLESS.get(key));
+        } else if (key.matches("apiKeys|apiKeySourceType|usagePlan")) {
+            section.omit(key, "Berth has no API keys, so routes with 'private: true' are closed");
         } else if (IMPORTANT.containsKey(key)) {
-            section.omit(key, IMPORTANT.get(key));
+            section.refuse(key, IMPORTANT.get(key));
         } else {
-            section.omitUnknown(key, HARMLESS.keySet());
+            section.refuseUnknown(key, HARMLESS.keySet());
         }
     }
 }

@@ -16,6 +16,7 @@ import io.berth.templates.Application;
 import io.berth.templates.CodeSpec;
 import io.berth.templates.FunctionSpec;
 import io.berth.templates.LayerSpec;
+import io.berth.templates.Plans;
 import io.berth.templates.TemplateException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +32,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ServerlessReaderTest {
     private static final String QUEUE = "arn:aws:sqs:us-east-1:000000000000:jobs";
@@ -116,6 +119,33 @@ class ServerlessReaderTest {
                         .stream()
                         .map(LayerSpec::isRetained)
                         .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    `` | kmsKeyArn: k | functions.f.kmsKeyArn
+                    `` | disableLogs: true | functions.f.disableLogs
+                    `` | deploymentSettings: {preTrafficHook: h} | functions.f.deploymentSettings
+                    `` | timout: 9 | functions.f.timout
+                    `` | events: [http: {method: post, path: a, request: {schemas: {a: b}}}] | functions.f.events[0].http.request.schemas
+                    `` | events: [http: {method: get, path: a, request: {parameters: {headers: {a: true}, querystrings: {b: false}}}}] | functions.f.events[0].http.request.parameters.headers
+                    serverless-dotenv-plugin, serverless-offline | memorySize: 128 | plugin serverless-dotenv-plugin
+                    serverless-webpack | memorySize: 128 | plugin serverless-webpack
+                    serverless-domain-manager | disableLogs: false, events: [s3: bucket] | ``
+                    """)
+    void shouldStopAtASettingThatDecidesAResultOrProtectsSomething(
+            final String plugins, final String keys, final String subject) {
+        assertEquals(
+                subject,
+                Plans.stopping(
+                        project.read(
+                                "",
+                                "plugins: [%s]\nfunctions: {f: {handler: a.h, %s}}"
+                                        .formatted(plugins, keys))));
     }
 
     private Application whole() {

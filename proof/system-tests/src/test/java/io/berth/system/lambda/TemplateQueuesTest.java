@@ -163,14 +163,19 @@ class TemplateQueuesTest {
     }
 
     @Test
-    void shouldChangeAttributesAndWarnOfThoseThatTheBrokerCannotChange() throws IOException {
+    void shouldChangeAttributesAndStopAtOneThatTheBrokerCannotChange() throws IOException {
         final String fifo = "Jobs FifoQueue: true";
         expect(0, deploy("edit", REFERENCE, fifo + ", DelaySeconds: 7"));
 
         expect(
+                1,
+                deploy("edit", REFERENCE, fifo + ", ContentBasedDeduplication: true"),
+                "ContentBasedDeduplication from false to true: give the queue another QueueName",
+                "release 1 was restored");
+        expect(
                 0,
                 deploy(
-                        "edit",
+                        "edit --force",
                         REFERENCE,
                         fifo
                                 + ", VisibilityTimeout: 90, MessageRetentionPeriod: 600, ContentBasedDeduplication: true"),
@@ -237,6 +242,11 @@ class TemplateQueuesTest {
                         request.queueName("hand")
                                 .attributesWithStrings(Map.of("DelaySeconds", "9")));
 
+        expect(
+                1,
+                deploy("hand", REFERENCE, "Jobs QueueName: hand"),
+                "change its DelaySeconds from 9 to 0, or give --force");
+        expect(0, deploy("hand --force", REFERENCE, "Jobs QueueName: hand"), "at release 1");
         expect(
                 0,
                 deploy("hand", REFERENCE, "Jobs QueueName: hand"),
