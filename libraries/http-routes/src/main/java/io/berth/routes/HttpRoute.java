@@ -31,8 +31,10 @@ public record HttpRoute(
     /** The path of the route that takes the requests which match no other. */
     public static final String DEFAULT = "$default";
 
-    private static final List<String> METHODS =
+    /** The methods that a route can have. */
+    public static final List<String> METHODS =
             List.of("GET", "POST", "PUT", "PATCH", "DELETE", "HEAD", "OPTIONS", ANY);
+
     private static final Pattern FUNCTION = Pattern.compile("[\\w.-]{1,64}(?::[\\w-]{1,128})?");
 
     /**
@@ -120,6 +122,11 @@ public record HttpRoute(
         return functions().stream()
                 .skip(tenantId == null ? 0 : 1)
                 .anyMatch(one -> one.equals(name) || one.startsWith(name + ':'));
+    }
+
+    /** Returns whether both routes call one function, in whatever version. */
+    public boolean sharesFunctionWith(final HttpRoute other) {
+        return function.split(":", 2)[0].equals(other.function.split(":", 2)[0]);
     }
 
     /** Returns API Gateway's route key, such as {@code GET /items/{id}} or {@code $default}. */

@@ -2,11 +2,13 @@ package io.berth.routes;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
  * Finds requests that an HTTP API takes from a protected greedy route and gives to a public one,
- * although a REST API would not. That is API Gateway's rule, but it is easy to overlook.
+ * although a REST API would not. That is API Gateway's rule, but it is easy to overlook. The two
+ * routes call different functions, or {@link RouteTree} would keep the protection.
  */
 public final class Overlaps {
     private Overlaps() {}
@@ -41,6 +43,26 @@ public final class Overlaps {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * Returns the public route through which a deleted route's requests would reach its function,
+     * if that route was protected.
+     */
+    public static Optional<HttpRoute> publicHeirOf(
+            final HttpRoute deleted, final Site before, final Site after) {
+        if (deleted.isPublic() || deleted.path().equals(HttpRoute.DEFAULT)) {
+            return Optional.empty();
+        }
+        final RouteTree former = new RouteTree(before);
+        final RouteTree tree = new RouteTree(after);
+        return HttpRoute.METHODS.stream()
+                .filter(method -> selects(former, method, deleted.path(), deleted))
+                .map(method -> tree.find(method, new RequestPath(deleted.path())))
+                .filter(Objects::nonNull)
+                .map(RouteTree.Match::route)
+                .filter(heir -> heir.isPublic() && heir.sharesFunctionWith(deleted))
+                .findFirst();
     }
 
     /** Fills the parameters of one route with the text that the greedy route has in their place. */

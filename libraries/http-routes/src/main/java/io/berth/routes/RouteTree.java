@@ -178,6 +178,14 @@ public final class RouteTree {
                 }
             }
             addOrDefault(found, full == null ? walk.find(tree, 0, Search.GREEDY) : full);
+            if (!isPublic && full != null && full.route.isPublic()) {
+                // A function that has both routes may read /admin/x as its protected directory,
+                // although API Gateway would give it to the public /{user}/{post}.
+                final Leaf leftmost = walk.find(tree, 0, Search.ALL);
+                if (!leftmost.route.isPublic() && leftmost.route.sharesFunctionWith(full.route)) {
+                    found.add(leftmost);
+                }
+            }
         }
         return found;
     }

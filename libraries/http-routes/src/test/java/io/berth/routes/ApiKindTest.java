@@ -57,7 +57,7 @@ class ApiKindTest {
         "/a /{p+}:x, /a/, /a, /a, /a",
         "/a/{p+} /{q}/b:x, /a/b, /a/{p+}, /{q}/b, /{q}/b",
         "/a/{p+} /{q}/b:x, /a/b/, /a/{p+}, /{q}/b, /{q}/b",
-        "/a/{p+}:x /{q}/b, /a/b, /a/{p+}, /{q}/b, /a/{p+}",
+        "/a/{p+}:x /{q}/b, /a/b, /a/{p+}, /a/{p+}, /a/{p+}",
         "/a/{p+}:x /{q}/b, /a/b/, /a/{p+}, /a/{p+}, /a/{p+}",
         "/a/{p+}:x /{q}/b:y, /a/b, /a/{p+}, /{q}/b, ambiguous"
     })

@@ -143,7 +143,22 @@ class DisguisedRequestsTest {
                 : match.route();
     }
 
+    /**
+     * Unlike API Gateway, Berth keeps a function's protected directory from its public patterns.
+     */
     private static HttpRoute modelled(final Site site, final String method, final String path) {
+        final HttpRoute route = onAws(site, method, path);
+        final HttpRoute leftmost = onAws(site.withApi(ApiKind.REST), method, path);
+        return leftmost != null
+                        && !leftmost.isPublic()
+                        && route.isPublic()
+                        && !route.isCatchAll()
+                        && leftmost.function().equals(route.function())
+                ? leftmost
+                : route;
+    }
+
+    private static HttpRoute onAws(final Site site, final String method, final String path) {
         final boolean isHttp = site.api() == ApiKind.HTTP;
         final List<String> methods = List.of(method, method.replace("HEAD", "GET"), "ANY");
         return site.routes().stream()
@@ -199,10 +214,14 @@ class DisguisedRequestsTest {
             }
             path.append(pick(random, List.of("/", "/{rest+}")));
             final HttpRoute route =
-                    route(
+                    new HttpRoute(
                             random.nextBoolean() ? "ANY" : pick(random, METHODS),
                             path.toString(),
-                            pick(random, AUTHORIZERS));
+                            pick(random, List.of("f", "g")),
+                            PayloadFormat.V2,
+                            pick(random, AUTHORIZERS),
+                            null,
+                            false);
             routes.put(route.shape(), route);
         }
         if (random.nextBoolean()) {

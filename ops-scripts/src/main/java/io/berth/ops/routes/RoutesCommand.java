@@ -135,10 +135,6 @@ public final class RoutesCommand {
             final SiteReport report = reportOf(name.tenant(), change.after());
             final HttpRoute route = wanted.route();
             warnOfMissingClaims(change.after(), route);
-            if (route.path().matches(".*/(:\\w+|\\*)(/.*)?")) {
-                output.tell(
-                        "warning: ':' and '*' in a path match only themselves; a parameter is {name}, and the rest of a path {proxy+}");
-            }
             out.printf(
                     "route %s to %s is %s at %s%n",
                     route.key(),

@@ -4,6 +4,7 @@ import io.berth.catalog.SiteCatalog;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
+import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.Output;
 import io.berth.routes.Authorizer;
 import io.berth.routes.HostNames;
@@ -26,6 +27,8 @@ import java.util.function.UnaryOperator;
 /** Reads and changes sites for a command, and tells the user about a change's side effects. */
 final class SiteEditor {
     private static final int MAX_NOTE = 200;
+    private static final String NO_PATTERN =
+            "':' and '*' in a path match only themselves; a parameter is {name}, and the rest of a path {proxy+}";
 
     private final SiteCatalog catalog;
     private final Output output;
@@ -64,6 +67,10 @@ final class SiteEditor {
     Change add(final SiteName name, final RouteOptions.Wanted wanted) {
         final HttpRoute route = wanted.route();
         final String shape = route.shape();
+        final boolean looksLikePattern = route.path().matches(".*/(:\\w+|\\*)(/.*)?");
+        Checks.check(
+                !looksLikePattern || route.isPublic(),
+                "the route would not protect the paths that it seems to, because " + NO_PATTERN);
         final Change change =
                 change(
                         name,
@@ -79,6 +86,9 @@ final class SiteEditor {
             output.tell(
                     "berth: the site's kind of API changes from %s to %s"
                             .formatted(change.before().api(), change.after().api()));
+        }
+        if (looksLikePattern) {
+            output.tell("warning: " + NO_PATTERN);
         }
         Overlaps.warningAbout(change.after()).ifPresent(output::tell);
         Issuers.hintsFor(List.of(route)).forEach(hint -> output.tell("berth: " + hint));
@@ -112,8 +122,20 @@ final class SiteEditor {
                                 "site %s has no route %s: see 'berth routes list %1$s'"
                                         .formatted(name, key));
                     }
-                    return site.withRoutes(kept);
+                    final Change change = new Change(site, site.withRoutes(kept));
+                    change.removed().forEach(route -> requireNoPublicHeir(route, change));
+                    return change.after();
                 });
+    }
+
+    private static void requireNoPublicHeir(final HttpRoute route, final Change change) {
+        Overlaps.publicHeirOf(route, change.before(), change.after())
+                .ifPresent(
+                        heir -> {
+                            throw new UserError(
+                                    "without the protected route %s, its requests would reach %s through the public route %s: if you intend that, first add it again with --auth none"
+                                            .formatted(route.key(), heir.function(), heir.key()));
+                        });
     }
 
     Change changeHosts(final SiteName name, final List<String> added, final List<String> removed) {

@@ -67,7 +67,10 @@ class SiteEditorTest {
         add("GET /{user} web");
         assertEquals("", told());
 
-        add("GET /{user}/{post} web");
+        add("GET /{user}/{post} web:live");
+        assertEquals("", told());
+
+        add("GET /{user}/{post} blog");
         assertEquals(
                 "warning: GET /admin/{post} is public in site shop, because an HTTP API prefers GET /{user}/{post} to the protected route ANY /admin/{proxy+}; add a protected route for that path if this is not intended",
                 told());
@@ -75,6 +78,36 @@ class SiteEditorTest {
         err.reset();
         add("GET /admin/{post} web", "--auth", "iam");
         assertEquals("", told());
+    }
+
+    @Test
+    void shouldNotOpenAPathByDeletingItsProtectedRoute() {
+        add("POST /{proxy+} web");
+        add("ANY /admin/{id} web:live", "--auth", "iam");
+        add("GET /reports web", "--auth", "iam");
+        add("POST /reports other", "--auth", "iam");
+        final RouteKey admin = new RouteKey("ANY", "/admin/{id}");
+
+        final String refusal =
+                assertThrows(UserError.class, () -> editor.delete(SHOP, admin)).getMessage();
+        assertTrue(refusal.contains("public route POST /{proxy+}"), refusal);
+        assertEquals(4, routes().size());
+
+        editor.delete(SHOP, new RouteKey("GET", "/reports"));
+        editor.delete(SHOP, new RouteKey("POST", "/reports"));
+        add("ANY /admin/{id} web", "--auth", "none");
+        editor.delete(SHOP, admin);
+        assertEquals(1, routes().size());
+    }
+
+    @Test
+    void shouldNotProtectAPathThatOnlyLooksLikeAPattern() {
+        assertThrows(UserError.class, () -> add("ANY /admin/* web", "--auth", "iam"));
+        assertThrows(UserError.class, () -> add("ANY /users/:id web", "--auth", "iam"));
+        assertEquals(Map.of(), editor.list("acme"));
+
+        add("ANY /files/* web");
+        assertTrue(told().contains("match only themselves"));
     }
 
     @Test

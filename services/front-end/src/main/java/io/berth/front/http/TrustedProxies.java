@@ -22,7 +22,8 @@ public final class TrustedProxies {
 
     /** Many servers read an underscore in a name as a hyphen. */
     private static final Pattern CLAIM =
-            Pattern.compile("(?i)forwarded|x[-_]forwarded[-_].*|x[-_]real[-_]ip");
+            Pattern.compile(
+                    "(?i)forwarded|x[-_]forwarded[-_].*|x[-_](?:real[-_]ip|(?:original|rewrite)[-_]url)");
 
     private final List<Range> ranges;
 

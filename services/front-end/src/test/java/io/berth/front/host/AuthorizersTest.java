@@ -194,6 +194,24 @@ class AuthorizersTest implements HeaderAuthenticator {
 
     @ParameterizedTest
     @CsvSource({
+        "POST /items,X-HTTP-Method-Override: DELETE,400",
+        "POST /items,x_http_method: delete,400",
+        "POST /items,'X-Method-Override: PUT, DELETE',400",
+        "POST /items,X-HTTP-Method-Override: PUT,200",
+        "POST /other,X-HTTP-Method-Override: DELETE,200"
+    })
+    void shouldNotLetAHeaderTurnAPublicRequestIntoAProtectedOne(
+            final String line, final String header, final int status) throws IOException {
+        final HttpRoute open = new HttpRoute("ANY", "$default", "f", PayloadFormat.V2);
+        final HttpRoute delete =
+                protectedRoute("DELETE", "/items", PayloadFormat.V2, Authorizer.IAM);
+        front.put("shop", Site.empty("web").withRoutes(List.of(open, delete)));
+        assertEquals(status, statusOf(line, header));
+        assertEquals(status == 200 ? List.of("f") : List.of(), called());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "GET/admin/*,GET /admin/,403",
         "GET/admin,GET /admin/,403",
         "GET/admin/*,GET /admin%5Ca,403",

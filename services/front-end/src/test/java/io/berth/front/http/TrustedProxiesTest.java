@@ -72,6 +72,7 @@ class TrustedProxiesTest {
         "'',x_forwarded_ssl,false",
         "10.0.0.1,Forwarded,false",
         "'',X-Real-IP,false",
+        "'',X-Original-URL,false",
         "'',X-Forward,true",
         "127.0.0.1,X-Forwarded-Host,true"
     })
