@@ -216,6 +216,29 @@ class SafeDeploymentsTest {
                 deploy(write("shop", function("F", hook + ", KmsKeyArn: key"))));
     }
 
+    @Test
+    void shouldNotGiveNewCodeToAnAliasThatTheTemplatePinsToAVersion() throws IOException {
+        final String pinned =
+                """
+                  %s: {Type: 'AWS::Lambda::Version', Properties: {FunctionName: !Ref F}}
+                  Live: {Type: 'AWS::Lambda::Alias', Properties: {FunctionName: !Ref F, Name: live, FunctionVersion: !GetAtt %1$s.Version}}
+                """;
+        final Path project = write("shop", function("F", ""), pinned.formatted("First"));
+        deploy(project).ok();
+        Files.writeString(project.resolve("code/next.py"), "");
+        assertSays(1, "alias backend-F:live would get the new code", deploy(project));
+        assertEquals("[$LATEST, 1]", versions());
+        deploy(write("shop", function("F", ""), pinned.formatted("Second"))).ok();
+        assertEquals("[$LATEST, 1, 2]", versions());
+    }
+
+    @Test
+    void shouldListTheParametersThatComeFromEarlierDeployments() throws IOException {
+        final Path project = write("shop", function("F", "Description: !ImportValue word"));
+        assertLacks(deploy(project, "--parameter word=hush").ok().out(), "earlier deployments");
+        assertSays(0, "(--reset-parameters forgets them)\n  word\n", deploy(project));
+    }
+
     private void attach(final String pool) {
         cluster.catalog.change(
                 new FunctionName(MemoryCluster.TENANT, pool),

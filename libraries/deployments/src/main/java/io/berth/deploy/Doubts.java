@@ -65,6 +65,9 @@ public final class Doubts {
                                 + REMEDY);
             }
         }
+        application
+                .functions()
+                .forEach(function -> doubts.addAll(aboutPinnedAliases(plan, function)));
         final List<String> lost =
                 plan.dropped(release -> release.functions().stream().map(FunctionSpec::name));
         if (!isIdentified && !lost.isEmpty()) {
@@ -74,6 +77,37 @@ public final class Doubts {
                             + REMEDY);
         }
         return doubts;
+    }
+
+    private static List<String> aboutPinnedAliases(final Plan plan, final FunctionSpec function) {
+        final Release.Code code = plan.wanted.functionCode().get(function.name());
+        if (code == null || code.equals(plan.current.functionCode().get(function.name()))) {
+            return List.of();
+        }
+        final List<FunctionSpec.Alias> before =
+                plan.current.functions().stream()
+                        .filter(old -> old.name().equals(function.name()))
+                        .flatMap(old -> old.aliases().stream())
+                        .filter(old -> old.version() != null)
+                        .toList();
+        return function.aliases().stream()
+                .filter(
+                        alias ->
+                                before.stream()
+                                        .anyMatch(
+                                                old ->
+                                                        old.name().equals(alias.name())
+                                                                && old.version()
+                                                                        .equals(alias.version())))
+                .map(
+                        alias ->
+                                "%s: alias %s:%s would get the new code, although its AWS::Lambda::Version is unchanged: give that another logical ID"
+                                                .formatted(
+                                                        function.position(),
+                                                        function.name(),
+                                                        alias.name())
+                                        + REMEDY)
+                .toList();
     }
 
     /**

@@ -92,7 +92,9 @@ public record Origin(List<String> repositories, List<String> directories) {
     }
 
     private static String textOf(final Path file) throws IOException {
-        return Files.isRegularFile(file) ? new String(Files.readAllBytes(file), UTF_8).strip() : "";
+        return Files.isRegularFile(file) && Files.isReadable(file)
+                ? new String(Files.readAllBytes(file), UTF_8).strip()
+                : "";
     }
 
     /**

@@ -86,7 +86,10 @@ public final class ReleaseFile {
 
     /** A shift says how to get to a release, and a rollback goes there at once. */
     @JsonIgnoreProperties("shift")
-    private interface StoredAlias {}
+    private interface StoredAlias {
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        String version();
+    }
 
     /** Jackson omits the values that equal this, so that a release of 0.3 keeps its stored form. */
     private static final class DefaultRegion {

@@ -67,9 +67,15 @@ public record FunctionSpec(
      *
      * @param publishes whether it points at a published version rather than at {@code $LATEST}.
      * @param shift null if all traffic moves at once. A stored release has none.
+     * @param version identifies its {@code AWS::Lambda::Version}, or is null. On AWS, the alias
+     *     keeps its code for as long as this stays the same.
      */
     public record Alias(
-            String name, boolean publishes, int provisionedConcurrency, TrafficShift shift) {}
+            String name,
+            boolean publishes,
+            int provisionedConcurrency,
+            TrafficShift shift,
+            String version) {}
 
     /**
      * A function URL.

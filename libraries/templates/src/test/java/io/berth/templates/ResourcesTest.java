@@ -73,7 +73,7 @@ class ResourcesTest {
                         new FunctionSpec.Logging("JSON", "", ""),
                         false,
                         Map.of("team", "a"),
-                        List.of(new FunctionSpec.Alias("live", true, 2, null)),
+                        List.of(new FunctionSpec.Alias("live", true, 2, null, null)),
                         List.of(new FunctionSpec.Url("live", true, true, cors, null)),
                         List.of(
                                 new InvokeConfig(
@@ -208,7 +208,9 @@ class ResourcesTest {
         assertEquals(Path.of("asset.f00d"), pathOf(function.code()));
         assertEquals(Path.of("asset.1a7e"), pathOf(CDK.layers().get(0).code()));
         assertEquals(List.of("Store-Utils"), function.layers());
-        assertEquals(List.of(new FunctionSpec.Alias("live", true, 0, null)), function.aliases());
+        assertEquals(
+                List.of(new FunctionSpec.Alias("live", true, 0, null, "Version")),
+                function.aliases());
         assertEquals(
                 List.of(new FunctionSpec.Url("live", false, false, null, null)), function.urls());
         assertEquals(

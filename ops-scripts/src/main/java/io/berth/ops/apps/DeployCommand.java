@@ -402,6 +402,13 @@ public final class DeployCommand extends AppCommand {
                                 plan.cluster == null ? " (not compared with a cluster)" : ""));
         final PlanReport sections = new PlanReport(report, application, plan, packs);
         sections.print(tenant(), safeguards, unchecked);
+        final Map<String, String> given = source.parameters();
+        report.section(
+                "Parameters from earlier deployments (--reset-parameters forgets them)",
+                parameters.keySet().stream()
+                        .filter(name -> !given.containsKey(name) && !answers.containsKey(name))
+                        .sorted()
+                        .toList());
         sections.printVerdict(record.current() != null);
         packs.warnings().forEach(warning -> output.tell("warning: " + warning));
         RuntimeNeeds.of(application, packs, plan.cluster, local.isDown(), isDryRun)

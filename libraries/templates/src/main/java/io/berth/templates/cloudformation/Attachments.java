@@ -153,7 +153,7 @@ final class Attachments {
             withRetainedVersions.add(callee.function());
         }
         if (callee.qualifier() != null) {
-            addAlias(callee, true, function.properties());
+            addAlias(callee, true, function.properties(), null);
         } else if (DeploymentPreferences.isEnabled(function.get(DeploymentPreferences.KEY))) {
             function.get(DeploymentPreferences.KEY)
                     .refuse("a rollout needs AutoPublishAlias, so all traffic moves at once");
@@ -181,10 +181,29 @@ final class Attachments {
         addAlias(
                 Callee.named(callee.function() + ':' + name),
                 !number.equals("$LATEST"),
-                alias.properties());
+                alias.properties(),
+                identityOf(version.resource()));
     }
 
-    private void addAlias(final Callee callee, final boolean publishes, final Property properties) {
+    /**
+     * CloudFormation publishes again if a version gets another logical ID, description or digest.
+     */
+    private static String identityOf(final Resource version) {
+        return version == null || !version.type().equals(VERSION_TYPE)
+                ? null
+                : String.join(
+                                " ",
+                                version.id(),
+                                version.get("Description").peek().textOrEmpty(),
+                                version.get("CodeSha256").peek().textOrEmpty())
+                        .strip();
+    }
+
+    private void addAlias(
+            final Callee callee,
+            final boolean publishes,
+            final Property properties,
+            final String version) {
         if (aliasesOf(callee.function()).stream()
                 .anyMatch(one -> one.name().equals(callee.qualifier()))) {
             throw properties.error("the alias " + callee.name() + " is defined twice: remove one");
@@ -201,7 +220,8 @@ final class Attachments {
                         callee.qualifier(),
                         publishes,
                         provisioned,
-                        DeploymentPreferences.read(properties.get(DeploymentPreferences.KEY))));
+                        DeploymentPreferences.read(properties.get(DeploymentPreferences.KEY)),
+                        version));
     }
 
     /** {@code isSam} is true if SAM would add the permission that a public URL needs. */

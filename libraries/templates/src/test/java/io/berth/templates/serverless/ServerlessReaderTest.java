@@ -187,7 +187,7 @@ class ServerlessReaderTest {
     void shouldAttachUrlsAndEventSettingsToTheProvisionedAlias() {
         final List<FunctionSpec> functions = whole().functions();
         assertEquals(
-                List.of(new FunctionSpec.Alias("provisioned", true, 2, null)),
+                List.of(new FunctionSpec.Alias("provisioned", true, 2, null, null)),
                 functions.get(0).aliases());
         assertEquals(
                 List.of(new FunctionSpec.Url("provisioned", false, true, null, null)),
