@@ -108,7 +108,7 @@ final class Attachments {
         deployed.values().stream().filter(Resource::isSam).forEach(this::readSam);
         for (final Resource version : stack.all(VERSION_TYPE)) {
             final Callee callee =
-                    Retention.of(version) ? Callee.of(stack, version.get(FUNCTION)) : null;
+                    DeletionPolicies.of(version) ? Callee.of(stack, version.get(FUNCTION)) : null;
             if (callee != null && callee.exists()) {
                 withRetainedVersions.add(callee.function());
             }
@@ -149,7 +149,7 @@ final class Attachments {
 
     private void readSam(final Resource function) {
         final Callee callee = functions.calleeOf(function);
-        if (Retention.of(function.get("VersionDeletionPolicy"))) {
+        if (DeletionPolicies.of(function.get("VersionDeletionPolicy"))) {
             withRetainedVersions.add(callee.function());
         }
         if (callee.qualifier() != null) {

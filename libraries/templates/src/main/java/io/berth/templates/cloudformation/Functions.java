@@ -165,7 +165,7 @@ final class Functions {
                 properties.get("ReservedConcurrentExecutions").integer(-1, 0, MAX_CONCURRENCY);
         final Property logging = properties.get("LoggingConfig");
         properties.get("PackageType").oneOf("Zip", "Image");
-        final boolean isRetained = Retention.of(function);
+        final boolean isRetained = DeletionPolicies.of(function);
         return new FunctionSpec(
                 function.entry().position(),
                 function.id(),

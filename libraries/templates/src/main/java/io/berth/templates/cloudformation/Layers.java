@@ -52,7 +52,7 @@ final class Layers {
             if (namesByArn.put(arnOf(name), name) != null) {
                 throw layer.entry().error("another layer is also named " + name + ": rename one");
             }
-            final boolean isRetained = Retention.of(layer.get("RetentionPolicy"));
+            final boolean isRetained = DeletionPolicies.of(layer.get("RetentionPolicy"));
             layers.add(
                     new LayerSpec(
                             layer.entry().position(),
@@ -60,7 +60,7 @@ final class Layers {
                             code.of(layer, layer.get(layer.isSam() ? "ContentUri" : "Content")),
                             layer.get("Description").text(""),
                             layer.get("CompatibleRuntimes").texts(),
-                            Retention.of(layer) || isRetained));
+                            DeletionPolicies.of(layer) || isRetained));
         }
         return layers;
     }

@@ -1,8 +1,8 @@
 package io.berth.templates.cloudformation;
 
 /** Reads the policies that keep a resource after the template has dropped or replaced it. */
-final class Retention {
-    private Retention() {}
+final class DeletionPolicies {
+    private DeletionPolicies() {}
 
     /** Either policy counts for both cases, because a new name looks like a removal. */
     static boolean of(final Resource resource) {
