@@ -57,6 +57,7 @@ final class MemoryEvents {
             case QUEUES -> view.queues(request.parameter("tenant"), request.parameter("cursor"), 0);
             case SCHEDULES ->
                     view.schedules(request.parameter("tenant"), "", request.parameter("cursor"), 1);
+            case MAPPINGS -> List.of();
             case BROKERS ->
                     List.of(
                             new Broker(

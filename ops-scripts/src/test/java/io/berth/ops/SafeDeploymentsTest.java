@@ -11,6 +11,10 @@ import io.berth.catalog.Change;
 import io.berth.catalog.ServerFunctions;
 import io.berth.catalog.SiteCatalog;
 import io.berth.catalog.TenantDocuments;
+import io.berth.events.Outcome;
+import io.berth.events.Schedule;
+import io.berth.events.Target;
+import io.berth.events.state.Command;
 import io.berth.placement.state.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -160,6 +164,31 @@ class SafeDeploymentsTest {
         assertHasRow(
                 cluster.berth("apps delete backend").ok().out(),
                 "delete function backend-F: with its versions and aliases 2, 3, 4, 5, 6, live");
+    }
+
+    @Test
+    void shouldKeepAVersionThatAScheduleCalls() throws IOException {
+        deployVersion(1, "");
+        final Schedule nightly =
+                new Schedule(
+                        Schedule.DEFAULT_GROUP,
+                        "nightly",
+                        Target.of(MemoryCluster.TENANT, "backend-F:1"),
+                        "rate(1 day)",
+                        "UTC",
+                        0,
+                        0,
+                        true,
+                        "",
+                        false,
+                        "by hand",
+                        "");
+        assertEquals(
+                Outcome.OK, cluster.events.apply(new Command.PutSchedule(nightly, true, 0, 1)));
+        for (int i = 2; i <= 5; i++) {
+            deployVersion(i, "");
+        }
+        assertEquals("[$LATEST, 1, 3, 4, 5]", versions());
     }
 
     @Test

@@ -9,7 +9,6 @@ import io.berth.templates.FunctionSpec;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -155,10 +154,10 @@ final class AliasChanges {
         return Change.PUBLISH;
     }
 
-    /** {@code routed} are the functions and versions that the tenant's routes call. */
-    void planOldVersions(final Set<String> routed) {
+    /** Returns the deletions of the old versions that have no alias and no provisioned sandbox. */
+    Stream<Plan.Change> oldVersions() {
         if (spec.retainsVersions()) {
-            return;
+            return Stream.empty();
         }
         final List<StoredFunction> own =
                 live.versions().versions().stream()
@@ -167,16 +166,19 @@ final class AliasChanges {
                         .filter(one -> one.application().equals(plan.application))
                         .toList();
         final int kept = addsVersion() ? KEPT_VERSIONS - 1 : KEPT_VERSIONS;
-        for (final StoredFunction old : own.subList(0, Math.max(0, own.size() - kept))) {
-            final String version = old.qualifier().name();
-            final String name = Release.qualified(spec.name(), version);
-            if (!isInUse(old) && !routed.contains(name)) {
-                plan.delete(
-                        Plan.Phase.OLD_VERSIONS,
-                        new Plan.Resource("version", name),
-                        () -> deleteVersion(version));
-            }
-        }
+        return own.stream()
+                .limit(Math.max(0, own.size() - kept))
+                .filter(old -> !isInUse(old))
+                .map(old -> old.qualifier().name())
+                .map(
+                        number ->
+                                new Plan.Change(
+                                        Plan.Phase.OLD_VERSIONS,
+                                        Plan.Action.DELETE,
+                                        new Plan.Resource(
+                                                "version", Release.qualified(spec.name(), number)),
+                                        List.of(),
+                                        () -> deleteVersion(number)));
     }
 
     private static boolean isInUse(final StoredFunction version) {

@@ -134,15 +134,14 @@ public final class Plan {
 
     /** Adds the deletion of old versions, which neither a rollback nor an undoing is to make. */
     public void deleteOldVersions() throws IOException {
-        if (!aliases.isEmpty()) {
-            final Set<String> routed =
-                    Stream.concat(
-                                    cluster.sites.list(cluster.tenant).values().stream(),
-                                    wanted.sites().stream())
-                            .flatMap(site -> site.routes().stream())
-                            .flatMap(route -> route.functions().stream())
-                            .collect(Collectors.toSet());
-            aliases.forEach(function -> function.planOldVersions(routed));
+        final List<Change> old = aliases.stream().flatMap(AliasChanges::oldVersions).toList();
+        if (!old.isEmpty()) {
+            CalledFunctions.of(this)
+                    .ifPresent(
+                            called ->
+                                    old.stream()
+                                            .filter(one -> !called.contains(one.resource().name()))
+                                            .forEach(changes::add));
             changes.sort(Comparator.comparing(Change::phase));
         }
     }
