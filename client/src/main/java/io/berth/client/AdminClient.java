@@ -140,7 +140,9 @@ public final class AdminClient implements AutoCloseable {
             return UNSUPPORTED;
         }
         final CreateFunctionEncoder message = questions.begin(new CreateFunctionEncoder());
-        return questions.command("create function", RecordFields.write(settings, message));
+        return AdminException.deploying(
+                settings,
+                () -> questions.command("create function", RecordFields.write(settings, message)));
     }
 
     /**

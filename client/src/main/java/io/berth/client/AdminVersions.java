@@ -164,8 +164,12 @@ public final class AdminVersions {
         final int length =
                 new Downgrade(StructureCheck.protocol())
                         .to(level, questions.buffer, message.limit());
-        return (AdminReply)
-                questions.ask("deploy function", length, AdminResultDecoder.TEMPLATE_ID);
+        return AdminException.deploying(
+                settings,
+                () ->
+                        (AdminReply)
+                                questions.ask(
+                                        "deploy function", length, AdminResultDecoder.TEMPLATE_ID));
     }
 
     /** Takes one step of a handover, and returns how many sandboxes are not ready yet. */

@@ -27,6 +27,7 @@ import io.berth.schemas.protocol.DescribeInvocationDecoder;
 import io.berth.schemas.protocol.DescribePolicyDecoder;
 import io.berth.schemas.protocol.DescribeTenantDocumentDecoder;
 import io.berth.schemas.protocol.ExplainDecoder;
+import io.berth.schemas.protocol.FunctionAction;
 import io.berth.schemas.protocol.HandoverDecoder;
 import io.berth.schemas.protocol.HeldCallsDecoder;
 import io.berth.schemas.protocol.InvokeDecoder;
@@ -48,6 +49,7 @@ import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.ReleaseDecoder;
 import io.berth.schemas.protocol.ResolveFunctionDecoder;
 import io.berth.schemas.protocol.ResolveRouteDecoder;
+import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SetBookingsDecoder;
 import io.berth.schemas.protocol.SetPerSandboxDecoder;
 import io.berth.schemas.protocol.SetTenantDocumentDecoder;
@@ -142,7 +144,7 @@ final class Permissions {
                     ChangeFunctionDecoder.TEMPLATE_ID,
                     SetTenantDocumentDecoder.TEMPLATE_ID,
                     DeployFunctionDecoder.TEMPLATE_ID ->
-                    owns && isSound() && has(grant, tenant());
+                    owns && isSound() && has(grant, tenant()) && !bringsInProcessCode();
             case WorkerHelloDecoder.TEMPLATE_ID ->
                     works && isSound() && grant.name().equals(as(new WorkerHelloDecoder()).name());
             case WorkerKeysDecoder.TEMPLATE_ID,
@@ -162,6 +164,34 @@ final class Permissions {
     /** A null tenant is allowed: the target does not exist, and the response will report that. */
     private static boolean has(final Grant grant, final String tenant) {
         return tenant == null || grant.covers(tenant);
+    }
+
+    /** An in-process function can read the worker's keys, and so needs an operator. */
+    private boolean bringsInProcessCode() {
+        switch (header.templateId()) {
+            case CreateFunctionDecoder.TEMPLATE_ID -> {
+                final CreateFunctionDecoder create = as(new CreateFunctionDecoder());
+                return create.kindRaw() == SandboxKind.HANDLER.value()
+                        && heart.addsInProcessCode(create.tenant(), create.name(), create.code());
+            }
+            case DeployFunctionDecoder.TEMPLATE_ID -> {
+                final DeployFunctionDecoder deploy = as(new DeployFunctionDecoder());
+                return deploy.kindRaw() == SandboxKind.HANDLER.value()
+                        && heart.addsInProcessCode(deploy.tenant(), deploy.name(), deploy.code());
+            }
+            case ChangeFunctionDecoder.TEMPLATE_ID -> {
+                final ChangeFunctionDecoder change = as(new ChangeFunctionDecoder());
+                final String tenant = change.tenant();
+                final String name = change.name();
+                return change.actionRaw() == FunctionAction.ROLL_BACK.value()
+                        && change.aliasLength() == 0
+                        && heart.restoresInProcessCode(
+                                tenant, name, change.revision(), change.version());
+            }
+            default -> {
+                return false;
+            }
+        }
     }
 
     /** Returns the tenant that owns the function or invocation named in the message. */

@@ -150,6 +150,18 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
     }
 
     @Override
+    public boolean addsInProcessCode(
+            final String tenant, final String name, final String handlerCode) {
+        return new InProcessCode(core).isAddedBy(tenant, name, handlerCode);
+    }
+
+    @Override
+    public boolean restoresInProcessCode(
+            final String tenant, final String name, final long revision, final int version) {
+        return new InProcessCode(core).isRestoredBy(tenant, name, revision, version);
+    }
+
+    @Override
     public String tenantOfInvocation(final long invocationId) {
         final int invocation =
                 initialised() ? state.invocations.find(invocationId, cellEpoch()) : NONE;

@@ -53,6 +53,12 @@ public interface StateMachine {
     /** Returns the name of the function's tenant, or null if the function is unknown. */
     String tenantOfFunction(long functionId);
 
+    /** Returns whether deploying this jar would add code to the workers' JVMs. */
+    boolean addsInProcessCode(String tenant, String name, String handlerCode);
+
+    /** Returns the same for a rollback to a version, or with 0 to the previous deployment. */
+    boolean restoresInProcessCode(String tenant, String name, long revision, int version);
+
     /** Returns the name of the invocation's tenant, or null if the invocation is not open. */
     String tenantOfInvocation(long invocationId);
 

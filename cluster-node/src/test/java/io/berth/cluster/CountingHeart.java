@@ -281,6 +281,18 @@ public final class CountingHeart implements StateMachine {
     }
 
     @Override
+    public boolean addsInProcessCode(
+            final String tenant, final String name, final String handlerCode) {
+        return false;
+    }
+
+    @Override
+    public boolean restoresInProcessCode(
+            final String tenant, final String name, final long revision, final int version) {
+        return false;
+    }
+
+    @Override
     public String tenantOfInvocation(final long invocationId) {
         return null;
     }

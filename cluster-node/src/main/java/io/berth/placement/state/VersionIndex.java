@@ -48,6 +48,11 @@ public final class VersionIndex {
         return functions.get(function, FunctionTable.DEPLOYMENT);
     }
 
+    /** Returns whether {@link #deployment} would leave the state as it is. */
+    public boolean hasDeployment(final int function) {
+        return functions.get(function, FunctionTable.DEPLOYMENT) != NONE;
+    }
+
     /** Returns the digest of the function's document, or "". It never changes the state. */
     public String document(final int function) {
         final int row = functions.get(function, FunctionTable.DEPLOYMENT);

@@ -102,6 +102,7 @@ class AccessTest {
                 awaitCall(shop, "shop/f");
                 refuseOtherRoles(shop);
                 hideOtherTenants();
+                keepOwnersOutOfTheWorkersJvm();
                 refuseForgedSessions();
                 explainAMalformedMessage();
                 replaceTheLeader(shop);
@@ -121,6 +122,21 @@ class AccessTest {
         berth("ann", 0, "keys add bank " + publicKey("bank") + " --role owner --tenants bank");
         berth("ann", 0, "functions create f --tenant shop --timeout 10m");
         berth("bank", 0, "functions create f --tenant bank --timeout 10m");
+    }
+
+    private void keepOwnersOutOfTheWorkersJvm() {
+        final String jar = " --tenant bank --handler /opt/bank.jar#Teller";
+        refused("bank", "functions create teller" + jar, "add --isolated");
+        berth("ann", 0, "functions create teller" + jar);
+        berth("bank", 0, "functions set teller --tenant bank --max-queued 7");
+        refused("bank", "functions create teller" + jar + "Two", "add --isolated");
+
+        berth("ann", 0, "functions publish teller --tenant bank");
+        berth("ann", 0, "functions create teller --tenant bank --synthetic");
+        refused("bank", "functions rollback teller --tenant bank", NOT_ALLOWED);
+        refused("bank", "functions rollback teller --tenant bank --to 1", NOT_ALLOWED);
+        berth("ann", 0, "functions rollback teller --tenant bank");
+        berth("bank", 0, "functions delete teller --tenant bank");
     }
 
     private void refuseStrangers() throws IOException {
