@@ -1,5 +1,6 @@
 package io.berth.isolation;
 
+import io.berth.config.LocalUsers;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -28,6 +29,8 @@ import java.util.stream.Stream;
 final class HostLauncher implements ExaminedLauncher {
     private static final String DELEGATE =
             "on cgroups v2 run the worker as berth-worker.service or under 'systemd-run --user --scope -p Delegate=yes', on v1 as root";
+    private static final String INSTALL =
+            "install bubblewrap and iproute2 and allow user namespaces";
     private static final int TRIAL_MEMORY_MB = 128;
 
     private final IsolationSettings settings;
@@ -143,10 +146,7 @@ final class HostLauncher implements ExaminedLauncher {
     private Protection chooseConfinement() throws IOException {
         final boolean auto = settings.kind() == LauncherKind.AUTO;
         final Set<String> failures = new LinkedHashSet<>();
-        for (final LauncherKind kind :
-                auto
-                        ? List.of(LauncherKind.BUBBLEWRAP, LauncherKind.RUNC, LauncherKind.PLAIN)
-                        : List.of(settings.kind())) {
+        for (final LauncherKind kind : auto ? automaticKinds() : List.of(settings.kind())) {
             try {
                 tryOut(kind);
             } catch (final IOException failed) {
@@ -161,12 +161,22 @@ final class HostLauncher implements ExaminedLauncher {
                             "isolation",
                             "none: functions are plain processes that can read the worker's keys"
                                     + why,
-                            auto
-                                    ? "on Linux, install bubblewrap and iproute2 and allow user namespaces (docs/operate/isolation.md)"
-                                    : IsolationSettings.KIND + "=auto")
+                            auto ? INSTALL : IsolationSettings.KIND + "=auto")
                     : new Protection("isolation", kind + why, "");
         }
-        throw new IOException(settings.failurePrefix() + String.join(" and ", failures));
+        final String causes = String.join(" and ", failures);
+        throw new IOException(
+                auto
+                        ? "functions cannot be isolated: %s, or let them read the worker's keys with %s=plain (--isolation plain for init and join). The cause: %s"
+                                .formatted(INSTALL, IsolationSettings.KIND, causes)
+                        : settings.failurePrefix() + causes);
+    }
+
+    /** A plain process has the worker's user, which is harmless only if all code is that user's. */
+    private static List<LauncherKind> automaticKinds() {
+        return LocalUsers.OF_PROCESS.isOwnerOnly()
+                ? List.of(LauncherKind.BUBBLEWRAP, LauncherKind.RUNC, LauncherKind.PLAIN)
+                : List.of(LauncherKind.BUBBLEWRAP, LauncherKind.RUNC);
     }
 
     /** Runs a trial guest, since the kernel or a security policy may block an installed program. */

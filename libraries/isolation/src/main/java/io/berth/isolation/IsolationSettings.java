@@ -32,7 +32,7 @@ public record IsolationSettings(
         List<Destination> denied,
         List<Path> secrets,
         MicroVmSettings microVm) {
-    static final String KIND = "berth.worker.isolation";
+    public static final String KIND = "berth.worker.isolation";
     private static final Pattern ENDPOINT = Pattern.compile("(?:\\d+=)?(.*):(\\d{1,5})");
 
     /** Returns the settings for a launcher that belongs to no cluster. */

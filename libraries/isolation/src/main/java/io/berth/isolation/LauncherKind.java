@@ -4,7 +4,10 @@ import java.util.Locale;
 
 /** The values of {@code berth.worker.isolation}. */
 public enum LauncherKind {
-    /** Uses the first of the next three kinds that works on the host. */
+    /**
+     * Uses the first of the next two kinds that works. A local cluster that serves only its owner
+     * may also use {@link #PLAIN}.
+     */
     AUTO,
     BUBBLEWRAP,
     RUNC,

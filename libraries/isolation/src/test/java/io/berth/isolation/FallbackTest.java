@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.berth.config.LocalUsers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,8 +26,9 @@ class FallbackTest {
             textBlock =
                     """
             AUTO       | bwrap             | runc, since bwrap is not installed (package bubblewrap)
-            AUTO       | bwrap runc        | none: functions are plain processes
-            AUTO       | setsid unshare ip | none: functions are plain processes
+            AUTO       | bwrap runc        | keys with berth.worker.isolation=plain (--isolation plain for init and join). The cause: bwrap is not
+            AUTO       | unshare ip        | functions cannot be isolated: install bubblewrap and iproute2
+            PLAIN      | setsid unshare ip | none: functions are plain processes
             AUTO       | nft               | functions have no network access: nft is not installed
             AUTO       | mke2fs            | half of a function's memory, since no disk image can be mounted: mke2fs is not installed
             BUBBLEWRAP | bwrap             | berth.worker.isolation=bubblewrap does not work here: bwrap is not installed
@@ -39,6 +41,25 @@ class FallbackTest {
         final String said = runWithout(missing, FallbackTest.class, kind.name());
 
         assertTrue(said.contains(expected), said);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', none: functions are plain processes", "1001, functions cannot be isolated"})
+    void shouldFallBackOnlyInALocalClusterThatServesNoOtherUser(
+            final String otherUsers, final String expected) throws IOException {
+        final String said = runWithout("bwrap runc", InLocalCluster.class, otherUsers);
+
+        assertTrue(said.contains(expected), said);
+    }
+
+    /** The worker of that test. */
+    static final class InLocalCluster {
+        private InLocalCluster() {}
+
+        public static void main(final String[] arguments) {
+            System.setProperty(LocalUsers.PROPERTY, arguments[0]);
+            FallbackTest.main(new String[] {LauncherKind.AUTO.name()});
+        }
     }
 
     @Test

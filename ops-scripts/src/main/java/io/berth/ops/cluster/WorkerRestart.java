@@ -4,6 +4,7 @@ import io.berth.client.WorkerInfo;
 import io.berth.concurrent.Await;
 import io.berth.control.SelfRestart;
 import io.berth.errors.Errors;
+import io.berth.errors.Failure;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.LocalProcess;
 import io.berth.registry.restart.WorkerRestartRoute;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Drains and restarts one worker after another. */
@@ -86,8 +88,26 @@ final class WorkerRestart {
                 process == null ? ask(worker) : new SelfRestart.Outlook(0, "");
         if (outlook.refusal().isEmpty()) {
             all.restart(name, serving.size() == 1, () -> restart(worker, process, outlook.run()));
+            if (worker.cpu() != null && !worker.cpu().faulty()) {
+                requireSound(name);
+            }
         } else {
             all.leaveOut(name, outlook.refusal());
+        }
+    }
+
+    /** A new release or setting that breaks one worker would break the others too. */
+    private void requireSound(final String name) {
+        final Predicate<Boolean> reports =
+                isFaulty ->
+                        session.listWorkers().stream()
+                                .filter(one -> one.name().equals(name) && one.cpu() != null)
+                                .anyMatch(one -> one.cpu().faulty() == isFaulty);
+        if (!Await.until(SETTLE, ServiceRestart.INTERVAL, () -> reports.test(false))
+                && reports.test(true)) {
+            throw new Failure(
+                    name
+                            + " cannot start sandboxes since its restart, so no further process is restarted: its log and its /ready give the cause and the remedy");
         }
     }
 

@@ -4,6 +4,7 @@ import io.berth.config.ConfigurationException;
 import io.berth.config.IngressEndpoints;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
+import io.berth.isolation.IsolationSettings;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.Subcommands;
@@ -98,6 +99,7 @@ public final class WorkerCommand {
             settings.set("berth.worker.memory.mb", options.memoryMb, defaultMemoryMb(settings));
             settings.set("berth.worker.zone", options.zone, null);
             settings.set("berth.worker.labels", options.labels, null);
+            settings.set(IsolationSettings.KIND, options.isolation, null);
             final Path key = directory(settings, "berth.worker.key", "worker.key");
             final Path code = directory(settings, "berth.worker.code.dir", "code");
             final Path logs = directory(settings, LOGS, "functions");

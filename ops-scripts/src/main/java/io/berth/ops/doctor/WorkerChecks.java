@@ -125,6 +125,9 @@ public final class WorkerChecks {
 
     private static List<Finding> examine(final ProcessSettings settings) {
         final List<Finding> findings = new ArrayList<>(isolation(settings.isolation()));
+        if (settings.runtimes().offers().isEmpty()) {
+            findings.replaceAll(Finding::atMostWarning);
+        }
         for (final FunctionRuntime runtime : RuntimeSettings.INTERPRETED) {
             findings.add(runtime(runtime, settings.runtimes()).of("runtime " + runtime.text()));
         }

@@ -28,12 +28,20 @@ public final class WorkerOptions {
             description = "The worker's labels, which functions can require.")
     public String labels;
 
+    @Option(
+            names = "--isolation",
+            paramLabel = "LAUNCHER",
+            description =
+                    "How the worker isolates functions: auto, bubblewrap, runc or microvm. With plain, they can read its keys (default: auto).")
+    public String isolation;
+
     /** Returns the given options as arguments for another command. */
     public List<String> arguments() {
         return Stream.of(
                         memoryMb == null ? null : "--memory=" + memoryMb,
                         zone == null ? null : "--zone=" + zone,
-                        labels == null ? null : "--labels=" + labels)
+                        labels == null ? null : "--labels=" + labels,
+                        isolation == null ? null : "--isolation=" + isolation)
                 .filter(Objects::nonNull)
                 .toList();
     }

@@ -103,6 +103,7 @@ class SetUpCommandTest {
                 "node init --open --nodes 10.0.1 | not the address of one host",
                 "node init --open --nodes ::1 --id 1 | --id is 0 to 0",
                 "node init --open --nodes ::1 --http 80 | berth.http.address=80 is not allowed",
+                "worker join w --nodes 127.0.0.1 --isolation none | berth.worker.isolation=none is not allowed",
                 "worker join w --nodes 127.0.0.1 --zone 64 | berth.worker.zone=64 is not allowed",
                 "worker join #w --nodes 127.0.0.1 | not allowed in a settings file"
             })

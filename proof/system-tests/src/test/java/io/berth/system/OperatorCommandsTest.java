@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -98,6 +99,30 @@ class OperatorCommandsTest {
         assertTrue(
                 Files.readAllLines(cluster.resolve("node-0/node.properties"))
                         .contains("berth.cell.start.timeout=240000ms"));
+    }
+
+    @Test
+    void shouldStopARollingRestartAtTheFirstWorkerThatCannotStartSandboxes() throws IOException {
+        berth.ok(
+                "cluster start --workers 2 --event-members 0 --warm-up 0s --failover-profile patient");
+        TestCluster.eventually(
+                "a report of load",
+                () ->
+                        json("workers list").at("/workers/0/cpu").isObject()
+                                && json("workers list").at("/workers/1/cpu").isObject());
+        for (final String worker : List.of("worker-0", "worker-1")) {
+            Files.writeString(
+                    cluster.resolve(worker + "/worker.properties"),
+                    "berth.worker.isolation=microvm\nberth.worker.microvm.guest="
+                            + directory
+                            + "\n",
+                    StandardOpenOption.APPEND);
+        }
+
+        final String said = berth.expect(1, "cluster rolling-restart").text();
+
+        assertHas(said, "worker-0 cannot start sandboxes since its restart");
+        assertLacks(said, "restarting worker-1");
     }
 
     private void startWithKeysOnAnotherPort() {
