@@ -186,7 +186,10 @@ final class SandboxDraft {
             if (Subprocess.isProgram(program)) {
                 byName.put(file.getFileName().toString(), seen);
             } else if (Files.isRegularFile(program)) {
-                notes.accept("warning: " + seen + " is not started, because it is not executable");
+                throw new NoEntryPoint(
+                        "the extension "
+                                + seen
+                                + " is not executable: run chmod +x on it, or remove it");
             }
         }
     }

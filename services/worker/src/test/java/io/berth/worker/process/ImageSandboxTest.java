@@ -65,15 +65,25 @@ class ImageSandboxTest extends RealProcesses {
                 settings.runtimes().offers().containsKey(FunctionRuntime.IMAGE),
                 "bubblewrap or busybox-static is not installed");
         assumeTrue(processes.launcher().givesOwnPorts(), "user namespaces are not allowed");
-        Program.of("sh -ec", BUILD).in(directory).ok();
+        layers = build(BUILD);
+    }
+
+    private List<ImageLayer> build(final String script) throws Exception {
+        Program.of("sh -ec", script).in(directory).ok();
         final byte[] layer = Files.readAllBytes(directory.resolve("layer"));
         final ImageUpload upload =
                 new ImageUpload((digest, file) -> Files.copy(file, directory.resolve(digest)));
         upload.add(Sha256.of(layer), layer.length, new ByteArrayInputStream(layer));
-        layers = upload.layers();
+        return upload.layers();
     }
 
     private Box start(final String architecture, final String overrides) throws IOException {
+        return start(layers, architecture, overrides);
+    }
+
+    private Box start(
+            final List<ImageLayer> content, final String architecture, final String overrides)
+            throws IOException {
         final StoredImage image =
                 new StoredImage(
                         "0".repeat(64),
@@ -86,7 +96,7 @@ class ImageSandboxTest extends RealProcesses {
                                 "TZ=CET",
                                 "AWS_LAMBDA_FUNCTION_NAME=forged",
                                 "odd.name=1"),
-                        layers);
+                        content);
         final Manifest manifest =
                 new Manifest(
                         "shop",
@@ -128,6 +138,15 @@ class ImageSandboxTest extends RealProcesses {
     void shouldSayWhyAnImageCannotStart(final String overrides, final String reason)
             throws IOException {
         assertHas(start(RuntimeSettings.ARCHITECTURE, overrides).problem().toString(), reason);
+    }
+
+    @Test
+    void shouldNotStartWithoutAnExtensionThatIsNotExecutable() throws Exception {
+        final List<ImageLayer> content = build("cd root; chmod -x app/agent; tar -cf ../layer .");
+
+        assertHas(
+                start(content, RuntimeSettings.ARCHITECTURE, "").problem().text(),
+                "/opt/extensions/agent is not executable: run chmod +x");
     }
 
     @Test
