@@ -20,8 +20,9 @@ build() {
   mv bundle/config.json image.json
 }
 
-# start [ARGUMENT...] runs the image without a network, and with the privileges that the manual names.
+# start [ARGUMENT...] runs the image without a network, and with the privileges and volumes that the manual names.
 start() {
+  mkdir -p volumes/etc/berth volumes/var/lib/berth
   jq --args '
     ["CAP_CHOWN", "CAP_DAC_OVERRIDE", "CAP_FOWNER", "CAP_FSETID", "CAP_KILL", "CAP_NET_BIND_SERVICE", "CAP_SETFCAP",
       "CAP_SETGID", "CAP_SETPCAP", "CAP_SETUID", "CAP_SYS_CHROOT"] as $usual
@@ -30,6 +31,8 @@ start() {
     | .process.rlimits = []
     | .process.env += ["BERTH_JAVA_OPTS=-XX:TieredStopAtLevel=1", "BERTH_WARM_UP_CALLS=0"]
     | if $ARGS.positional == [] then . else .process.args = .process.args[:-1] + $ARGS.positional end
+    | if $ARGS.positional == [] then . else .mounts += [("/etc/berth", "/var/lib/berth")
+        | {destination: ., type: "bind", source: ("../volumes" + .), options: ["bind"]}] end
     | (.mounts[] | select(.destination == "/dev/shm") | .options) = ["nosuid", "nodev", "mode=1777", "size=1g"]
     | .linux.maskedPaths = []
     | .linux.readonlyPaths = []

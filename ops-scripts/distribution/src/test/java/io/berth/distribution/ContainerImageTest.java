@@ -61,6 +61,7 @@ class ContainerImageTest {
         assertEquals(
                 ISOLATED,
                 inside("curl -sS -d {} http://127.0.0.1:9000/2015-03-31/functions/f/invocations"));
+        assertFinds(inside("! /usr/share/berth/bin/berth-container init 2>&1"), "add --volume");
         step("stop").ok();
         assertFalse(log().contains("Exception"), ContainerImageTest::log);
         Program.of("rm -r bundle/rootfs/home/berth/.berth").in(directory).ok();

@@ -49,6 +49,18 @@ final class HostFiles {
         return Path.of(HostService.NODE.stored("berth.node.dir", "/var/lib/berth/node"));
     }
 
+    /** Throws if a reboot would erase this directory, which need not exist yet. */
+    static void requireDisk(final Path directory) throws IOException {
+        Path existing = directory.toAbsolutePath();
+        while (!Files.exists(existing)) {
+            existing = existing.getParent();
+        }
+        Checks.check(
+                !Set.of("tmpfs", "ramfs").contains(Files.getFileStore(existing).type()),
+                directory
+                        + " is in memory, so a reboot would erase the cluster: mount a disk there, or accept that with 'berth node init'");
+    }
+
     /**
      * Whether the node has both a log and its list of nodes. Purging the package removes only the
      * list.

@@ -83,6 +83,9 @@ final class HostSetup {
             final List<String> workerOptions,
             final boolean separate)
             throws IOException {
+        if (roles.contains(HostRole.NODE)) {
+            HostFiles.requireDisk(HostFiles.nodeDirectory());
+        }
         final String common = " --update --nodes " + String.join(",", nodes);
         if (!services.isEmpty()) {
             HostFiles.writeAuthority(ServiceUser.SETTINGS, authority, links, output);
