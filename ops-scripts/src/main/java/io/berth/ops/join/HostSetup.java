@@ -32,6 +32,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,6 +42,10 @@ import java.util.stream.Stream;
  * services.
  */
 final class HostSetup {
+    /** This finding of the doctor names the remedies itself. */
+    private static final Pattern NO_ISOLATION =
+            Pattern.compile("(?m)^fail +isolation +(.*); wanted: ");
+
     private final RunsCommands.Berth berth;
     private final Output output;
     private final Set<HostRole> roles;
@@ -231,13 +237,19 @@ final class HostSetup {
 
     private List<String> run(final String command, final List<String> more) {
         final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        final ByteArrayOutputStream errors = new ByteArrayOutputStream();
         final int exitCode =
                 berth.execute(
                         new PrintStream(printed, true, UTF_8),
-                        output.err(),
+                        new PrintStream(errors, true, UTF_8),
                         Stream.concat(Stream.of(command.split(" ")), more.stream())
                                 .toArray(String[]::new));
         final List<String> lines = printed.toString(UTF_8).lines().toList();
+        final Matcher unisolated = NO_ISOLATION.matcher(printed.toString(UTF_8));
+        if (unisolated.find()) {
+            throw new Failure(unisolated.group(1));
+        }
+        output.err().print(errors.toString(UTF_8));
         if (exitCode != 0) {
             lines.stream().filter(line -> line.startsWith("fail")).forEach(output::tell);
             throw new Failure(
