@@ -8,6 +8,7 @@ import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.InvokeRequest;
 import io.berth.client.protocol.PingResult;
 import io.berth.client.protocol.Placement;
+import io.berth.client.protocol.WorkerOrigin;
 import io.berth.client.transport.BalancerSession;
 import io.berth.client.transport.LocalWorker;
 import io.berth.client.transport.MessagePipe;
@@ -76,9 +77,11 @@ final class ClientTransport implements ClientOutput, AutoCloseable {
         bulk = connections(aeron, StreamPair.BULK, protocol);
         local = ctx.localWorker() == null ? null : ctx.localWorker().connect(cycle::wake);
         rest = local == null && links == null ? rest : cycle.newRest();
+        final WorkerOrigin inProcess = (endpoint, name) -> local.reaches(endpoint);
         fromLocal =
                 (buffer, offset, length, lent) ->
-                        protocol.onWorkerMessage(turn.nanoTime(), buffer, offset, length, lent);
+                        protocol.onWorkerMessage(
+                                turn.nanoTime(), inProcess, buffer, offset, length, lent);
         runs = new RunPublisher(this::offer, local);
     }
 
@@ -88,8 +91,9 @@ final class ClientTransport implements ClientOutput, AutoCloseable {
                 aeron,
                 links,
                 pair,
-                (buffer, offset, length) ->
-                        protocol.onWorkerMessage(turn.nanoTime(), buffer, offset, length),
+                (origin, buffer, offset, length) ->
+                        protocol.onWorkerMessage(
+                                turn.nanoTime(), origin, buffer, offset, length, null),
                 ctx.errorHandler(),
                 ctx.maxWorkerConnections(),
                 ctx.workerIdleCloseNs());

@@ -122,7 +122,8 @@ class PayloadStreamTest {
         for (int i = 0; i < 2_000; i++) {
             final byte[] bytes = new byte[random.nextInt(200)];
             random.nextBytes(bytes);
-            player.protocol.onWorkerMessage(0, new UnsafeBuffer(bytes), 0, bytes.length);
+            player.protocol.onWorkerMessage(
+                    0, (endpoint, name) -> true, new UnsafeBuffer(bytes), 0, bytes.length, null);
         }
         assertEquals(2_000, player.protocol.malformed());
     }
@@ -141,8 +142,9 @@ class PayloadStreamTest {
                         clientDriver.aeron(),
                         null,
                         StreamPair.SMALL,
-                        (buffer, offset, length) ->
-                                protocol.onWorkerMessage(this.now, buffer, offset, length),
+                        (origin, buffer, offset, length) ->
+                                protocol.onWorkerMessage(
+                                        this.now, origin, buffer, offset, length, null),
                         error -> errors.add(error.toString()),
                         64,
                         TimeUnit.MINUTES.toNanos(5));

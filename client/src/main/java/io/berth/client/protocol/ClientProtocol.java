@@ -519,22 +519,19 @@ public final class ClientProtocol {
 
     // ---- from workers
 
-    /** Handles a complete message from a worker. Malformed messages are counted and dropped. */
-    public void onWorkerMessage(
-            final long nowNs, final DirectBuffer buffer, final int offset, final int length) {
-        onWorkerMessage(nowNs, buffer, offset, length, null);
-    }
-
     /**
-     * Handles a message from a worker in this process. {@code lent} is its large result, or null.
+     * Handles a complete message from a worker. Malformed messages are counted and dropped.
+     *
+     * @param lent the large result of a worker in this process, or null.
      */
     public void onWorkerMessage(
             final long nowNs,
+            final WorkerOrigin origin,
             final DirectBuffer buffer,
             final int offset,
             final int length,
             final byte[] lent) {
-        if (workers.read(nowNs, buffer, offset, length, lent)) {
+        if (workers.read(nowNs, origin, buffer, offset, length, lent)) {
             queue.startQueued(nowNs);
         } else {
             malformed++;

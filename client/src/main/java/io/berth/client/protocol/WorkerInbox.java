@@ -35,6 +35,9 @@ final class WorkerInbox {
     private final PongDecoder pong = new PongDecoder();
     private final Crc32c crc = new Crc32c();
 
+    /** Where the message in hand has come from. */
+    private WorkerOrigin origin;
+
     WorkerInbox(final ClientCore core, final ResponseHandler responses) {
         this.core = core;
         this.responses = responses;
@@ -45,10 +48,12 @@ final class WorkerInbox {
      */
     boolean read(
             final long nowNs,
+            final WorkerOrigin from,
             final DirectBuffer buffer,
             final int offset,
             final int length,
             final byte[] lent) {
+        origin = from;
         switch (structure.templateOf(buffer, offset, length)) {
             case ResultDecoder.TEMPLATE_ID -> {
                 result.wrapAndApplyHeader(buffer, offset, header);
@@ -70,19 +75,45 @@ final class WorkerInbox {
                     core.uploads.onCredit(nowNs, credit.wrapAndApplyHeader(buffer, offset, header));
             case PongDecoder.TEMPLATE_ID ->
                     onPong(nowNs, pong.wrapAndApplyHeader(buffer, offset, header).workerId());
-            case RunStatusDecoder.TEMPLATE_ID ->
-                    responses.onRunStatus(nowNs, status.wrapAndApplyHeader(buffer, offset, header));
-            case RunRefusedDecoder.TEMPLATE_ID ->
-                    responses.onRunRefused(
-                            nowNs, refused.wrapAndApplyHeader(buffer, offset, header));
-            case BookingRefusedDecoder.TEMPLATE_ID ->
-                    responses.onBookingRefused(
-                            nowNs, bookingRefused.wrapAndApplyHeader(buffer, offset, header));
+            case RunStatusDecoder.TEMPLATE_ID -> {
+                if (isFromItsWorker(
+                        status.wrapAndApplyHeader(buffer, offset, header).requestSlot())) {
+                    responses.onRunStatus(nowNs, status);
+                }
+            }
+            case RunRefusedDecoder.TEMPLATE_ID -> {
+                if (isFromItsWorker(
+                        refused.wrapAndApplyHeader(buffer, offset, header).requestSlot())) {
+                    responses.onRunRefused(nowNs, refused);
+                }
+            }
+            case BookingRefusedDecoder.TEMPLATE_ID -> {
+                if (isFromItsWorker(
+                        bookingRefused.wrapAndApplyHeader(buffer, offset, header).requestSlot())) {
+                    responses.onBookingRefused(nowNs, bookingRefused);
+                }
+            }
             default -> {
                 return false;
             }
         }
         return true;
+    }
+
+    /** Chunks and credits need no such check, because their transfer's ID is random. */
+    private boolean isFromItsWorker(final int requestSlot) {
+        final RequestSlot slot = core.slots.find(requestSlot);
+        if (slot != null && origin.leadsTo(slot.placement.endpoint, slot.placement.workerName)) {
+            return true;
+        }
+        core.counters.ignored++;
+        return false;
+    }
+
+    private RequestSlot findRun(final int requestSlot, final long sequence, final long token) {
+        return isFromItsWorker(requestSlot)
+                ? responses.findRun(requestSlot, sequence, token)
+                : null;
     }
 
     private boolean onClose(final long nowNs, final CloseRunDecoder message, final byte[] lent) {
@@ -112,8 +143,7 @@ final class WorkerInbox {
         if (!isWhole(result)) {
             return false; // the worker keeps the result, and the resent Run fetches it again
         }
-        final RequestSlot slot =
-                responses.findRun(result.requestSlot(), result.sequence(), result.token());
+        final RequestSlot slot = findRun(result.requestSlot(), result.sequence(), result.token());
         if (slot == null) {
             return true;
         }
@@ -129,14 +159,14 @@ final class WorkerInbox {
 
     private void onPong(final long nowNs, final long workerId) {
         final WorkerPresence presence = core.bookings.presenceOf(workerId);
-        if (presence != null) {
+        if (presence != null && presence.wasPingedOn(origin)) {
             presence.onHeard(nowNs);
         }
     }
 
     private void onWanted(final long nowNs, final PayloadWantedDecoder message) {
         final RequestSlot slot =
-                responses.findRun(message.requestSlot(), message.sequence(), message.token());
+                findRun(message.requestSlot(), message.sequence(), message.token());
         if (slot != null && slot.call != null && slot.phase() == RequestSlot.Phase.RUN_SENT) {
             responses.onUnderWay(nowNs, slot);
             core.uploads.onWanted(nowNs, slot, message);
@@ -145,7 +175,7 @@ final class WorkerInbox {
 
     private boolean onOffer(final long nowNs, final ResultOfferDecoder message) {
         final RequestSlot slot =
-                responses.findRun(message.requestSlot(), message.sequence(), message.token());
+                findRun(message.requestSlot(), message.sequence(), message.token());
         if (slot == null || slot.call == null) {
             return true;
         }

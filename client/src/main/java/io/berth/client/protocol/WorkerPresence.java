@@ -25,6 +25,11 @@ final class WorkerPresence {
     private long pingedNs = Alarm.NEVER;
     private long nextPingNs = Long.MIN_VALUE;
 
+    /** Where the last ping went. */
+    private String endpoint = "";
+
+    private String workerName = "";
+
     /** Whether calls should go to other workers. */
     boolean isSilent;
 
@@ -71,6 +76,10 @@ final class WorkerPresence {
         return pingedNs != Alarm.NEVER;
     }
 
+    boolean wasPingedOn(final WorkerOrigin connection) {
+        return connection.leadsTo(endpoint, workerName);
+    }
+
     /** Returns since when the worker has not responded, or {@link Alarm#NEVER}. */
     long askedNs() {
         return askedNs;
@@ -90,6 +99,8 @@ final class WorkerPresence {
     }
 
     private void ping(final long nowNs, final Placement placement) {
+        endpoint = placement.endpoint;
+        workerName = placement.workerName;
         final PingResult result = output.sendPing(placement);
         if (result == PingResult.UNSUPPORTED) {
             onHeard(nowNs);

@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.exceptions.AeronEvent;
 import io.berth.client.protocol.Placement;
 import io.berth.client.protocol.TransferOutput;
+import io.berth.client.protocol.WorkerOrigin;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -39,14 +40,14 @@ public final class PayloadConnections implements AutoCloseable {
 
     /** Receives each complete message from a worker, which is valid only during the call. */
     public interface Handler {
-        void onMessage(DirectBuffer buffer, int offset, int length);
+        void onMessage(WorkerOrigin origin, DirectBuffer buffer, int offset, int length);
     }
 
     /**
      * The connection to one worker. It has either a link or streams, or neither if the pool is
      * full.
      */
-    private static final class Worker {
+    private final class Worker implements WorkerOrigin {
         private String endpoint;
         private String name;
 
@@ -59,6 +60,11 @@ public final class PayloadConnections implements AutoCloseable {
         private long incarnation;
         private long formerIncarnation;
         private long lastUsedNs;
+
+        @Override
+        public boolean leadsTo(final String placedEndpoint, final String workerName) {
+            return endpoint.equals(placedEndpoint) && (links == null || name.equals(workerName));
+        }
     }
 
     /**
@@ -134,7 +140,7 @@ public final class PayloadConnections implements AutoCloseable {
 
     private Worker find(final Placement placement) {
         Worker worker = byEndpoint.get(placement.endpoint);
-        while (worker != null && links != null && !worker.name.equals(placement.workerName)) {
+        while (worker != null && !worker.leadsTo(placement.endpoint, placement.workerName)) {
             worker = worker.next;
         }
         return worker;
@@ -197,9 +203,10 @@ public final class PayloadConnections implements AutoCloseable {
                             pair,
                             address,
                             worker.name,
-                            (buffer, offset, length) -> {
+                            worker,
+                            (origin, buffer, offset, length) -> {
                                 worker.lastUsedNs = polledNs;
-                                handler.onMessage(buffer, offset, length);
+                                handler.onMessage(worker, buffer, offset, length);
                             });
             withLinks.add(worker);
         } else if (address == null && makeRoom(nowNs, withStreams, mostStreams)) {
@@ -209,7 +216,7 @@ public final class PayloadConnections implements AutoCloseable {
                             pair,
                             worker.endpoint,
                             (buffer, offset, length, header) ->
-                                    handler.onMessage(buffer, offset, length),
+                                    handler.onMessage(worker, buffer, offset, length),
                             () -> tooLong++,
                             errorHandler,
                             nowNs);

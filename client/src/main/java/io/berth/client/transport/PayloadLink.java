@@ -1,6 +1,7 @@
 package io.berth.client.transport;
 
 import io.berth.client.protocol.TransferOutput;
+import io.berth.client.protocol.WorkerOrigin;
 import io.berth.link.Dialer;
 import io.berth.link.FrameType;
 import io.berth.link.Link;
@@ -31,6 +32,7 @@ final class PayloadLink implements Dialer.Owner {
     private final InetSocketAddress address;
     private final Dialer dialer;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final WorkerOrigin origin;
     private final PayloadConnections.Handler handler;
     private int version = TransferOutput.NOT_CONNECTED;
     private String failure = "";
@@ -43,7 +45,9 @@ final class PayloadLink implements Dialer.Owner {
             final StreamPair kind,
             final InetSocketAddress address,
             final String worker,
+            final WorkerOrigin origin,
             final PayloadConnections.Handler handler) {
+        this.origin = origin;
         this.kind = kind;
         this.address = address;
         this.handler = handler;
@@ -122,7 +126,7 @@ final class PayloadLink implements Dialer.Owner {
     public void onFrame(
             final int type, final DirectBuffer buffer, final int offset, final int length) {
         if (type == FrameType.MESSAGE) {
-            handler.onMessage(buffer, offset, length);
+            handler.onMessage(origin, buffer, offset, length);
         } else if (type == FrameType.HELLO && length >= HELLO_LENGTH) {
             version = Short.toUnsignedInt(buffer.getShort(offset + 2, ByteOrder.LITTLE_ENDIAN));
         }

@@ -74,7 +74,7 @@ class BookedCallAllocationTest extends DecodingOutput {
             for (int i = 0; i < CALLS; i++) {
                 now += 50_000;
                 result.sequence(run);
-                protocol.onWorkerMessage(now, message, 0, length);
+                protocol.onWorkerMessage(now, (endpoint, name) -> true, message, 0, length, null);
                 protocol.invoke(now, request, this);
                 protocol.poll(now);
             }

@@ -45,6 +45,8 @@ public final class Peers {
     /** Of the cell, as its welcomes say. */
     int featureLevel = 1;
 
+    private WorkerOrigin origin = (endpoint, name) -> true;
+
     public Peers(final ClientProtocol client) {
         this.client = client;
     }
@@ -402,8 +404,18 @@ public final class Peers {
         client.onBalancerMessage(nowNs, buffer, 0);
     }
 
+    /** Lets the following messages of workers arrive on this connection. */
+    void arriveOn(final WorkerOrigin connection) {
+        origin = connection;
+    }
+
     private void fromWorker(final long nowNs, final int encodedLength) {
         client.onWorkerMessage(
-                nowNs, buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + encodedLength);
+                nowNs,
+                origin,
+                buffer,
+                0,
+                MessageHeaderEncoder.ENCODED_LENGTH + encodedLength,
+                null);
     }
 }

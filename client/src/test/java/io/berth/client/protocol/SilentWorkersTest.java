@@ -33,6 +33,9 @@ class SilentWorkersTest {
         assertEquals(List.of("ping 3"), sent("run|ping"));
 
         world.peers.onPong(world.now, 4);
+        world.peers.arriveOn((endpoint, name) -> endpoint.equals("10.0.0.2:9000"));
+        world.peers.onPong(world.now, 3);
+        world.peers.arriveOn((endpoint, name) -> endpoint.equals("10.0.0.1:9000"));
         world.protocol.poll(world.now);
         assertEquals(List.of(), sent("run"));
 

@@ -128,7 +128,13 @@ public final class ClientTarget implements ClientOutput {
 
     private void onAnswer(final byte[] message) {
         PayloadMessages.seal(message);
-        protocol.onWorkerMessage(nowNs, new UnsafeBuffer(message), 0, message.length);
+        protocol.onWorkerMessage(
+                nowNs,
+                (endpoint, name) -> true,
+                new UnsafeBuffer(message),
+                0,
+                message.length,
+                null);
     }
 
     private boolean takes() {

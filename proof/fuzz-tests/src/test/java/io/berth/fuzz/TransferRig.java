@@ -189,7 +189,8 @@ final class TransferRig {
         }
         final byte[] back = toClient.poll();
         if (back != null) {
-            client.onWorkerMessage(nowNs, new UnsafeBuffer(back), 0, back.length);
+            client.onWorkerMessage(
+                    nowNs, (endpoint, name) -> true, new UnsafeBuffer(back), 0, back.length, null);
         }
         return there != null || back != null;
     }

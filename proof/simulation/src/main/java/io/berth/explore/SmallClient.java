@@ -181,7 +181,13 @@ final class SmallClient extends SmallPeer implements TransferringClient {
     }
 
     void onReply(final byte[] message) {
-        protocol.onWorkerMessage(localNowNs(), new UnsafeBuffer(message), 0, message.length);
+        protocol.onWorkerMessage(
+                localNowNs(),
+                (endpoint, name) -> true,
+                new UnsafeBuffer(message),
+                0,
+                message.length,
+                null);
     }
 
     @Override

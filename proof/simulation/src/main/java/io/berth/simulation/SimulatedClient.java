@@ -292,7 +292,13 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
 
     void onReply(final byte[] message) {
         checkReadable(message);
-        protocol.onWorkerMessage(localNowNs(), new UnsafeBuffer(message), 0, message.length);
+        protocol.onWorkerMessage(
+                localNowNs(),
+                (endpoint, name) -> true,
+                new UnsafeBuffer(message),
+                0,
+                message.length,
+                null);
     }
 
     // ---- protocol output

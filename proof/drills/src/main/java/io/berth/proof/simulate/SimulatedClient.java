@@ -104,7 +104,8 @@ final class SimulatedClient implements ClientOutput {
     }
 
     private void onWorkerMessage(final DirectBuffer message) {
-        protocol.onWorkerMessage(time.nowNs(), message, 0, message.capacity());
+        protocol.onWorkerMessage(
+                time.nowNs(), (endpoint, name) -> true, message, 0, message.capacity(), null);
         poll();
     }
 

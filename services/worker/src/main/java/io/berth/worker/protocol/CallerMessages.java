@@ -69,7 +69,7 @@ final class CallerMessages {
             }
             case ResultAckDecoder.TEMPLATE_ID -> {
                 ack.wrapAndApplyHeader(buffer, offset, header);
-                results.acknowledge(ack.invocationId(), ack.token());
+                results.acknowledge(replyTo, ack.invocationId(), ack.token());
             }
             case PingDecoder.TEMPLATE_ID ->
                     onPing(replyTo, ping.wrapAndApplyHeader(buffer, offset, header).workerId());

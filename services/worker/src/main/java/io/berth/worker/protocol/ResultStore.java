@@ -236,9 +236,10 @@ final class ResultStore {
                 : registration.output.sendToCaller(result.replyTo, closeBuffer, close.limit());
     }
 
-    void acknowledge(final long invocationId, final long token) {
+    void acknowledge(final long replyTo, final long invocationId, final long token) {
         final KeptResult result = byToken.get(token);
-        if (result != null && result.invocationId == invocationId) {
+        // Another caller could guess both numbers.
+        if (result != null && result.invocationId == invocationId && result.replyTo == replyTo) {
             acknowledgeBefore(token, Long.MAX_VALUE);
         }
     }

@@ -109,7 +109,7 @@ public final class BookedCaller {
                         aeron,
                         links,
                         StreamPair.SMALL,
-                        (buffer, offset, length) -> onRemoteMessage(buffer, offset),
+                        (origin, buffer, offset, length) -> onRemoteMessage(buffer, offset),
                         // The warm-up reports its own timeout.
                         error -> {},
                         1,

@@ -394,11 +394,16 @@ public final class Peers {
     }
 
     void onResultAck(final long nowNs, final long invocationId, final long token) {
+        onResultAck(nowNs, WorkerFixture.CALLER, invocationId, token);
+    }
+
+    void onResultAck(
+            final long nowNs, final long caller, final long invocationId, final long token) {
         final ResultAckEncoder ack = new ResultAckEncoder();
         ack.wrapAndApplyHeader(buffer, 0, new io.berth.schemas.payload.MessageHeaderEncoder())
                 .invocationId(invocationId)
                 .token(token);
-        fromCaller(nowNs, 0, ack.encodedLength());
+        fromCaller(nowNs, caller, ack.encodedLength());
     }
 
     private void fromCaller(final long nowNs, final long replyTo, final int encodedLength) {

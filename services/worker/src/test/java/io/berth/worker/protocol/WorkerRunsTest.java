@@ -41,6 +41,16 @@ class WorkerRunsTest {
     }
 
     @Test
+    void shouldKeepAResultThatAnotherCallerAcknowledges() {
+        worker.run(1, 10);
+        worker.ended(1, 10);
+
+        worker.peers.onResultAck(worker.nowNs, WorkerFixture.CALLER + 1, 1_000_010, 10);
+
+        assertEquals(1, worker.protocol.keptResults());
+    }
+
+    @Test
     void shouldRefuseWhatIsNotWholeOrNotCertifiedWithoutAWordToTheLog() {
         worker.run(1, 10).whole = false;
         worker.ended(1, 10);

@@ -127,7 +127,7 @@ class PayloadServerTest {
                         aeron,
                         null,
                         StreamPair.SMALL,
-                        (message, offset, length) -> {},
+                        (origin, message, offset, length) -> {},
                         error -> {},
                         1,
                         WAIT_NS)) {
