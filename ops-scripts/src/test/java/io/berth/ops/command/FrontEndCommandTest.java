@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,15 @@ class FrontEndCommandTest {
         assertHas(environment, "AWS_SECRET_ACCESS_KEY=" + key.secret());
         assertTrue(
                 frontEnd(0, "link shop").startsWith("http://127.0.0.1:9123/#ticket=" + key.id()));
+    }
+
+    @Test
+    void shouldLetACallRunForTheLongestTimeoutOfAFunction() {
+        frontEnd(0, "init --nodes 127.0.0.1 --http 9123 --data " + directory.resolve("data"));
+
+        assertEquals(
+                TimeUnit.HOURS.toNanos(24),
+                FrontEndSettings.load(file(), line -> {}).calls().deadlineNs());
     }
 
     @ParameterizedTest

@@ -322,8 +322,8 @@ public record FrontEndSettings(
     }
 
     private static InvokeOptions calls(final ProcessProperties properties) {
-        final long callNs =
-                properties.durationNs("berth.front.call.timeout", 16 * 60 * SECOND, SECOND, DAY);
+        // The function's own timeout ends a run, and a shorter default would cut off a long one.
+        final long callNs = properties.durationNs("berth.front.call.timeout", DAY, SECOND, DAY);
         // The default rejects a waiting call before the Java SDK's 30 s read timeout expires.
         final long beginNs =
                 properties.durationNs("berth.front.begin.timeout", 25 * SECOND, SECOND / 10, DAY);

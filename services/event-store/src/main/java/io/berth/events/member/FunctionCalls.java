@@ -35,7 +35,7 @@ final class FunctionCalls implements AutoCloseable {
             InvokeOptions.defaults()
                     .withPriority(2)
                     .withMayWait(false)
-                    .withDeadline(Duration.ofMinutes(16))
+                    .withDeadline(Duration.ofDays(1))
                     .withBeginWithin(Duration.ofSeconds(25));
 
     private final OnDemandClient client;
