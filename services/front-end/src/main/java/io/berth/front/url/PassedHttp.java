@@ -32,6 +32,14 @@ public final class PassedHttp {
         AUTHORIZER, FOR, PROTO, PREFIX, REQUEST_ID, "Content-Length"
     };
 
+    /**
+     * Servers believe these from their proxy. They change the path, and so lead past a route's
+     * authorizer, or become the variable HTTP_PROXY.
+     */
+    private static final String[] STEERING = {
+        "Script-Name", "Path-Info", "X-Script-Name", "X-Original-URL", "X-Rewrite-URL", "Proxy"
+    };
+
     private static final String CRLF = "\r\n";
 
     private PassedHttp() {}
@@ -54,7 +62,8 @@ public final class PassedHttp {
         while (all.hasNext()) {
             final Map.Entry<CharSequence, CharSequence> header = all.next();
             final String name = header.getKey().toString();
-            if (!isOwn(name)
+            if (!isAmong(OWN, name)
+                    && !isAmong(STEERING, name)
                     && !PassThrough.isOfAConnection(name)
                     && !(namesHeaders
                             && request.headers()
@@ -79,9 +88,9 @@ public final class PassedHttp {
     }
 
     /** Many servers read an underscore in a name as a hyphen. */
-    private static boolean isOwn(final String name) {
-        for (final String own : OWN) {
-            if (own.length() == name.length() && own.equalsIgnoreCase(name.replace('_', '-'))) {
+    private static boolean isAmong(final String[] names, final String name) {
+        for (final String one : names) {
+            if (one.length() == name.length() && one.equalsIgnoreCase(name.replace('_', '-'))) {
                 return true;
             }
         }
