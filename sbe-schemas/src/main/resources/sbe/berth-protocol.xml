@@ -142,6 +142,7 @@
       <validValue name="BOOKING_RUNS" description="the booking is recalled and ends with the run that goes on">14</validValue>
       <validValue name="RETIRING" description="the run in a shared sandbox is given up: nothing more begins there, and its slot stays held">15</validValue>
       <validValue name="LEAVING" sinceVersion="4" description="the sandbox has traffic and its worker is about to drain, so it needs a replacement">16</validValue>
+      <validValue name="SERVER_ERRS" sinceVersion="6" description="the seat's server returns only errors; durationNs is 1 if it has responded well since the last such event, else 0">17</validValue>
     </enum>
     <enum name="RefuseReason" encodingType="uint8" description="Why a worker refused a payload">
       <validValue name="NONE" description="not refused">0</validValue>
@@ -955,6 +956,7 @@
     <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
     <field name="slots" id="2" type="uint16" description="ATTACH: requests that the server takes at once, 1 to 256"/>
     <field name="action" id="3" type="ServerAction" description="what to do"/>
+    <field name="sendsName" id="8" type="BooleanType" sinceVersion="6" description="ATTACH: TRUE if the header Host names the server instead of what the caller asked for"/>
     <data name="tenant" id="4" type="varString" description="name of the tenant"/>
     <data name="name" id="5" type="varString" description="name of the function"/>
     <data name="address" id="6" type="varString" description="URL of the server, or the name of the worker that has offered it; at most 128 bytes"/>

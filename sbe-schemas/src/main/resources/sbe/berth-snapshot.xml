@@ -658,6 +658,14 @@
     <data name="address" id="16" type="varString" description="as in ChangeServer"/>
     <data name="check" id="17" type="varString" description="as in ChangeServer"/>
   </sbe:message>
+  <sbe:message name="ServerRests" id="66" sinceVersion="6" description="What the records of servers lack: their rests, and the header Host">
+    <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
+      <field name="recordIndex" id="2" type="int32" description="index of the server"/>
+      <field name="restsUntilNs" id="3" type="int64" description="cluster time until which it has no seats; 0: it does not rest"/>
+      <field name="errorReports" id="4" type="uint8" description="events SERVER_ERRS without a good response between them, up to 4"/>
+      <field name="sendsName" id="5" type="uint8" description="1: as in ChangeServer"/>
+    </group>
+  </sbe:message>
   <sbe:message name="SnapshotEnd" id="99" description="Closes a snapshot; without it the snapshot is refused">
     <field name="records" id="1" type="uint64" description="records before this one"/>
     <field name="structuralDigest" id="2" type="uint64" description="over the state"/>

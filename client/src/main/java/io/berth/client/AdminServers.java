@@ -1,10 +1,14 @@
 package io.berth.client;
 
+import io.berth.schemas.protocol.AdminResultDecoder;
+import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.ChangeServerEncoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.ServerAction;
+import io.berth.wire.Downgrade;
 import io.berth.wire.ServerAddress;
 import io.berth.wire.ServerLimits;
+import io.berth.wire.StructureCheck;
 
 /**
  * Attaches, drains and detaches the servers of functions, which only an operator may do. The
@@ -19,7 +23,7 @@ public final class AdminServers {
         this.questions = questions;
     }
 
-    /** Attaches a server that takes 1 to 256 requests at once, or changes its slots and check. */
+    /** Attaches a server that takes 1 to 256 requests at once, or changes its settings. */
     public AdminReply attach(
             final String tenant,
             final String function,
@@ -29,21 +33,28 @@ public final class AdminServers {
             throw new IllegalArgumentException(
                     "a server has 1 to " + ServerLimits.SLOTS + " slots, not " + slots);
         }
-        return send(ServerAction.ATTACH, slots, tenant, function, server.url(), server.check());
+        return send(
+                ServerAction.ATTACH,
+                slots,
+                tenant,
+                function,
+                server.url(),
+                server.check(),
+                server.sendsName());
     }
 
     /** Sends the server no further calls. {@code server} is its URL, or its worker's name. */
     public AdminReply drain(final String tenant, final String function, final String server) {
-        return send(ServerAction.DRAIN, 0, tenant, function, server, "");
+        return send(ServerAction.DRAIN, 0, tenant, function, server, "", false);
     }
 
     public AdminReply undrain(final String tenant, final String function, final String server) {
-        return send(ServerAction.UNDRAIN, 0, tenant, function, server, "");
+        return send(ServerAction.UNDRAIN, 0, tenant, function, server, "", false);
     }
 
     /** Drains the server, and forgets it when its last call has ended. */
     public AdminReply detach(final String tenant, final String function, final String server) {
-        return send(ServerAction.DETACH, 0, tenant, function, server, "");
+        return send(ServerAction.DETACH, 0, tenant, function, server, "", false);
     }
 
     private AdminReply send(
@@ -52,19 +63,25 @@ public final class AdminServers {
             final String tenant,
             final String function,
             final String address,
-            final String check) {
-        if (client.featureLevel() < ServerLimits.LEVEL) {
+            final String check,
+            final boolean sendsName) {
+        final int version = sendsName ? ServerLimits.POOL_LEVEL : ServerLimits.LEVEL;
+        if (client.featureLevel() < version) {
             return new AdminReply(0, 0, RejectReason.UNSUPPORTED_VERSION);
         }
-        return questions.command(
-                "change server",
+        final ChangeServerEncoder message =
                 questions
                         .begin(new ChangeServerEncoder())
                         .action(action)
                         .slots(slots)
+                        .sendsName(sendsName ? BooleanType.TRUE : BooleanType.FALSE)
                         .tenant(tenant)
                         .name(function)
                         .address(address)
-                        .check(check));
+                        .check(check);
+        final int length =
+                new Downgrade(StructureCheck.protocol())
+                        .to(version, questions.buffer, message.limit());
+        return (AdminReply) questions.ask("change server", length, AdminResultDecoder.TEMPLATE_ID);
     }
 }

@@ -145,7 +145,6 @@ final class ChangeDescription {
         return true;
     }
 
-    /** Adds a quota unless it is SBE's null value, which means unchanged or an older message. */
     private void server(final ChangeServerDecoder change) {
         name(
                 change.action().name().toLowerCase(Locale.ROOT) + "-server",
@@ -155,9 +154,13 @@ final class ChangeDescription {
         if (change.action() == ServerAction.ATTACH) {
             add("slots", change.slots());
             add("health", change.check());
+            if (change.sendsName() == BooleanType.TRUE) {
+                add("hostHeader", "server");
+            }
         }
     }
 
+    /** Adds a quota unless it is SBE's null value, which means unchanged or an older message. */
     private void addQuota(final String name, final long mb) {
         if (mb != SetTenantDecoder.memoryQuotaMbNullValue()) {
             add(name, mb);

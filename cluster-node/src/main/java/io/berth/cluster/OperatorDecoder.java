@@ -352,7 +352,8 @@ final class OperatorDecoder extends IngressDecoder {
                 text(m::getTenant),
                 text(m::getName),
                 text(m::getAddress),
-                text(m::getCheck));
+                text(m::getCheck),
+                m.sendsName() == BooleanType.TRUE);
     }
 
     private SetOutage read(final SetOutageDecoder m) {

@@ -84,7 +84,8 @@ final class RequestDecoder extends IngressDecoder {
                 switch (featureLevel) {
                     case 0, 1 -> WorkerEventKind.DRAINING;
                     case 2, 3 -> WorkerEventKind.RETIRING;
-                    default -> WorkerEventKind.LEAVING;
+                    case 4, 5 -> WorkerEventKind.LEAVING;
+                    default -> WorkerEventKind.SERVER_ERRS;
                 };
     }
 

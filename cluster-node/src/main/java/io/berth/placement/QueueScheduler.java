@@ -27,7 +27,8 @@ import io.berth.schemas.protocol.RejectReason;
  * {@link CapacityQueue}; one that needs a slot waits for its tenant.
  *
  * <p>Once a call has waited longer than {@code standingQueueNs}, its queue is <em>standing</em> and
- * is served newest first until empty (adaptive LIFO; Maurer, "Fail at Scale", ACM Queue 2015).
+ * is served newest first until empty (adaptive LIFO; Maurer, "Fail at Scale", ACM Queue 2015). The
+ * queue of servers keeps its order, because their calls often take longer than that.
  */
 final class QueueScheduler {
     /** Maximum number of functions examined per log entry. */
@@ -415,6 +416,9 @@ final class QueueScheduler {
 
     /** Returns whether a call has waited beyond standingQueueNs since the queue was last empty. */
     boolean isStanding(final int function) {
+        if (core.serverChoice.hasPoolQueue(function)) {
+            return false;
+        }
         if (functions.get(function, FunctionTable.STANDING) == 1) {
             return true;
         }

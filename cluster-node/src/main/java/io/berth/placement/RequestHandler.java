@@ -302,6 +302,7 @@ public final class RequestHandler {
         final RejectReason spokenFor =
                 core.limits.spokenFor(function, (request.flags & InvokeFlags.HOLDS_CALLS) != 0);
         if (spokenFor != RejectReason.NONE
+                && !core.serverChoice.hasPoolQueue(function)
                 && !core.recalls.mayServe(client, function, request.flags, spokenFor)) {
             final long waiting = state.functions.get(function, FunctionTable.QUEUED);
             rejectAtLimit(client, slot, function, spokenFor, Limits.RETRY_CONCURRENCY_NS, waiting);

@@ -85,6 +85,14 @@ final class ServerChoice {
                 || averageNs >= 0 && averageNs <= BOOKED_INTERVAL_NS * servingSlots(function);
     }
 
+    /**
+     * Returns whether calls wait for servers in order of arrival, limited only by the queue's size.
+     */
+    boolean hasPoolQueue(final int function) {
+        return state.functions.hasServers(function)
+                && state.level.isAtLeast(ServerLimits.POOL_LEVEL);
+    }
+
     /** Returns the number of seats that are idle or busy. */
     int servingSlots(final int function) {
         return state.functions.get(function, FunctionTable.IDLE)

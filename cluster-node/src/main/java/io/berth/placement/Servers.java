@@ -14,6 +14,7 @@ import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.ServerAction;
 import io.berth.schemas.protocol.WorkerState;
+import io.berth.wire.ServerAddress;
 import io.berth.wire.ServerLimits;
 
 /**
@@ -32,12 +33,14 @@ public final class Servers {
     private final PlacementState state;
     private final ServerTable servers;
     private final Seats seats;
+    private final ServerRests rests;
 
     Servers(final PlacementCore core) {
         this.core = core;
         state = core.state;
         servers = state.servers;
         seats = state.seats;
+        rests = new ServerRests(core);
     }
 
     // ---- operators and workers
@@ -63,14 +66,17 @@ public final class Servers {
                 return RejectReason.INVALID_ARGUMENT;
             }
         }
+        servers.set(server, ServerTable.RESTS_UNTIL_NS, 0);
         tend(server, function);
+        reviewResting(function);
         return RejectReason.NONE;
     }
 
     private RejectReason attach(final int function, final ChangeServer change) {
         if (!Limits.isName(change.address(), ServerLimits.ADDRESS_BYTES)
                 || change.address().indexOf(' ') >= 0
-                || Limits.utf8Length(change.check()) > ServerLimits.CHECK_BYTES) {
+                || Limits.utf8Length(change.check())
+                        > ServerLimits.checkBytes(change.sendsName())) {
             return RejectReason.INVALID_ARGUMENT;
         }
         final RejectReason reason = put(function, change.address(), change.slots(), 0);
@@ -78,9 +84,13 @@ public final class Servers {
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        if (!servers.get(server, ServerTable.CHECK).equals(change.check())) {
-            // Only the command that starts a seat tells its worker the health check.
+        servers.set(server, ServerTable.RESTS_UNTIL_NS, 0);
+        final int sendsName = change.sendsName() ? 1 : 0;
+        if (!servers.get(server, ServerTable.CHECK).equals(change.check())
+                || servers.get(server, ServerTable.SENDS_NAME) != sendsName) {
+            // Only the command that starts a seat tells its worker these settings.
             servers.set(server, ServerTable.CHECK, change.check());
+            servers.set(server, ServerTable.SENDS_NAME, sendsName);
             for (int number = 0; number < ServerLimits.SLOTS; number++) {
                 dismiss(seats.at(server, number));
             }
@@ -170,6 +180,32 @@ public final class Servers {
         if (seats.isForwarded(seat)) {
             servers.set(server, ServerTable.WORKER_ID, 0);
         }
+        servers.set(server, ServerTable.ERROR_REPORTS, 0);
+        reviewResting(servers.get(server, ServerTable.FUNCTION));
+    }
+
+    /** Applies a worker's report that the seat's server returns only errors. */
+    boolean errs(final int seat, final boolean hasRespondedWell) {
+        if (!seats.isSeat(seat) || !seats.isForwarded(seat)) {
+            return false;
+        }
+        final int server = seats.serverOf(seat);
+        final int function = servers.get(server, ServerTable.FUNCTION);
+        if (!servers.isWanted(server) || servers.isResting(server)) {
+            return true;
+        }
+        if (rests.report(server, hasRespondedWell)) {
+            // This worker remembers the errors, so it reports the next one at once.
+            servers.set(
+                    server,
+                    ServerTable.WORKER_ID,
+                    state.workerId(state.sandboxes.get(seat, SandboxTable.WORKER)));
+            dismiss(seat);
+            tend(server, function);
+        } else {
+            reviewResting(function);
+        }
+        return true;
     }
 
     void removed(final int seat) {
@@ -196,6 +232,15 @@ public final class Servers {
         core.scheduler.wakeAt(servers.get(server, ServerTable.FUNCTION), state.nowNs() + 1);
     }
 
+    /** Reviews the rests of a function that may have lost its last good server. */
+    private void reviewResting(final int function) {
+        for (int one = seats.firstServer(function); one != NONE; one = seats.nextServer(one)) {
+            if (servers.isResting(one)) {
+                review(one);
+            }
+        }
+    }
+
     // ---- starts and stops
 
     /** Brings the seats of the function's servers in line with their slots. */
@@ -206,8 +251,12 @@ public final class Servers {
         }
         while (server != NONE) {
             final int next = seats.nextServer(server);
-            if (servers.get(server, ServerTable.DUE) == 1) {
+            final long restsUntilNs = servers.get(server, ServerTable.RESTS_UNTIL_NS);
+            if (servers.get(server, ServerTable.DUE) == 1
+                    || restsUntilNs != 0 && state.nowNs() >= restsUntilNs) {
                 tend(server, function);
+            } else if (restsUntilNs != 0) {
+                core.scheduler.wakeAt(function, restsUntilNs);
             }
             server = next;
         }
@@ -224,7 +273,14 @@ public final class Servers {
         if (servers.isWanted(server) && hasLostItsWorker(server)) {
             servers.set(server, ServerTable.DETACHED, 1);
         }
-        final int wanted = servers.isWanted(server) ? servers.get(server, ServerTable.SLOTS) : 0;
+        rests.endIfDue(server);
+        if (servers.isResting(server)) {
+            core.scheduler.wakeAt(function, servers.get(server, ServerTable.RESTS_UNTIL_NS));
+        }
+        final int wanted =
+                servers.isWanted(server) && !servers.isResting(server)
+                        ? servers.get(server, ServerTable.SLOTS)
+                        : 0;
         // With too many seats, all retire. One that stayed would take calls beside the others.
         final boolean hasTooMany = servers.get(server, ServerTable.SEATED) > wanted;
         for (int number = 0; hasTooMany && number < ServerLimits.SLOTS; number++) {
@@ -329,13 +385,16 @@ public final class Servers {
                 && !state.sandboxes.isFull();
     }
 
-    /** Returns what StartSandbox tells a seat's worker: the URL and the health check, if any. */
+    /**
+     * Returns what StartSandbox tells a seat's worker: the server's settings, if it is attached.
+     */
     String codeOf(final int seat) {
         final int server = seats.serverOf(seat);
         return seats.isForwarded(seat)
-                ? servers.get(server, ServerTable.ADDRESS)
-                        + ' '
-                        + servers.get(server, ServerTable.CHECK)
+                ? ServerAddress.codeOf(
+                        servers.get(server, ServerTable.ADDRESS),
+                        servers.get(server, ServerTable.CHECK),
+                        servers.get(server, ServerTable.SENDS_NAME) == 1)
                 : "";
     }
 }

@@ -80,6 +80,8 @@ public final class WorkerEventHandler {
             case LEAVING:
                 core.handovers.replace(sandbox);
                 return true;
+            case SERVER_ERRS:
+                return core.servers.errs(sandbox, event.durationNs != 0);
             default:
                 final int slot = Slots.of(sandbox, event.sandboxSlot);
                 return isHolder(slot, event.token) && applyToSlot(slot, event);

@@ -326,6 +326,8 @@ class IngressAdapterTest {
 
     @Test
     void shouldPassOnOnlyDefinedEventKindsAndReasons() {
+        assertKindsAndReasons(WorkerEventKind.SERVER_ERRS);
+        adapter.featureLevel(5);
         assertKindsAndReasons(WorkerEventKind.LEAVING);
         adapter.featureLevel(3);
         assertKindsAndReasons(WorkerEventKind.RETIRING);

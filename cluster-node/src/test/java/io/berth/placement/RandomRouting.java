@@ -19,6 +19,7 @@ import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.ServerAction;
+import io.berth.wire.ServerLimits;
 import io.berth.wire.SplitMix;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -150,7 +151,8 @@ final class RandomRouting {
                     tenant,
                     function,
                     random.nextBoolean() ? "http://a:80" : "w1",
-                    random.nextInt(5) == 0 ? "/up" : "");
+                    random.nextInt(5) == 0 ? "/up" : "",
+                    state.level.isAtLeast(ServerLimits.POOL_LEVEL) && function.length() % 2 == 0);
         }
         return new OfferServer(
                 state.workers.get(worker, WorkerTable.SESSION_ID),

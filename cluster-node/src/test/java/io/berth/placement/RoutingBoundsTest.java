@@ -143,7 +143,8 @@ class RoutingBoundsTest {
                         "acme",
                         "f",
                         "http://a:" + server,
-                        check));
+                        check,
+                        false));
     }
 
     private void settle() {

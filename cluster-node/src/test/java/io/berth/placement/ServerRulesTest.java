@@ -119,7 +119,7 @@ class ServerRulesTest {
         routed.attach(A, 2);
         final Said running = call();
 
-        cell.receive(new ChangeServer(ADMIN, 1, ServerAction.DRAIN, 0, "acme", "f", A, ""));
+        cell.receive(new ChangeServer(ADMIN, 1, ServerAction.DRAIN, 0, "acme", "f", A, "", false));
         final Said next = call();
         assertEquals(List.of(BUSY), routed.sandboxes());
         robots.complete(running);

@@ -2,7 +2,9 @@ package io.berth.wire;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * Where a worker reaches an attached server (rule 72). Two spellings of one URL give equal values,
@@ -10,8 +12,16 @@ import java.util.Locale;
  *
  * @param url {@code http://HOST:PORT} or {@code https://HOST:PORT}, with an optional path.
  * @param check the path of the health check, or empty if the check only connects.
+ * @param sendsName whether the header Host names the server, instead of what the caller asked for.
  */
-public record ServerAddress(String url, String check) {
+public record ServerAddress(String url, String check, boolean sendsName) {
+    /** Ends the code of a seat whose server gets its own name. */
+    static final String SENDS_NAME = " host";
+
+    /** Includes the no-break spaces and byte order marks that come with copied text. */
+    private static final Pattern SEPARATORS =
+            Pattern.compile("[,\\s\\p{Z}\\p{Cf}]+|;(?=https?:|\\s|$)");
+
     /**
      * Throws {@link IllegalArgumentException} with a message for the user if a value is invalid.
      */
@@ -19,10 +29,10 @@ public record ServerAddress(String url, String check) {
         url = normalized(url.strip());
         check = check.strip();
         check = check.isEmpty() || check.startsWith("/") ? check : '/' + check;
-        if (check.length() > ServerLimits.CHECK_BYTES || !check.matches("[!-~]*")) {
+        if (check.length() > ServerLimits.checkBytes(sendsName) || !check.matches("[!-~]*")) {
             throw new IllegalArgumentException(
                     "a health check must be a path such as /health, of at most "
-                            + ServerLimits.CHECK_BYTES
+                            + ServerLimits.checkBytes(sendsName)
                             + " ASCII characters without spaces");
         }
         if (check.contains("://")) {
@@ -31,10 +41,44 @@ public record ServerAddress(String url, String check) {
         }
     }
 
+    /** Creates the address of a server that gets the caller's header Host. */
+    public ServerAddress(final String url, final String check) {
+        this(url, check, false);
+    }
+
+    /** Returns the code of a seat's StartSandbox. */
+    public static String codeOf(final String url, final String check, final boolean sendsName) {
+        return url + ' ' + check + (sendsName ? SENDS_NAME : "");
+    }
+
     /** Reads the code of a seat's StartSandbox. */
     public static ServerAddress ofCode(final String code) {
-        final int space = code.indexOf(' ');
-        return new ServerAddress(code.substring(0, space), code.substring(space + 1));
+        final String[] words = code.split(" ", -1);
+        return new ServerAddress(words[0], words[1], words.length > 2);
+    }
+
+    /**
+     * Returns the normalized URLs in a text as a user types it: one, or several with commas or
+     * white space between them. Throws {@link IllegalArgumentException} with a message for the
+     * user.
+     */
+    public static List<String> urlsIn(final String text) {
+        final List<String> urls =
+                SEPARATORS
+                        .splitAsStream(text)
+                        .filter(one -> !one.isEmpty())
+                        .map(ServerAddress::typed)
+                        .toList();
+        return urls.isEmpty() ? List.of(normalized("")) : urls;
+    }
+
+    private static String typed(final String written) {
+        if (written.matches(":?\\d+(/.*)?")) {
+            throw new IllegalArgumentException(
+                    "'%s' has a port but no host: write it like 127.0.0.1:%s"
+                            .formatted(written, written.replaceFirst("^:", "")));
+        }
+        return normalized(written);
     }
 
     private static String normalized(final String written) {

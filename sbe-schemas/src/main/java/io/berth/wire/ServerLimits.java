@@ -5,6 +5,9 @@ public final class ServerLimits {
     /** The feature level from which functions have servers, sticky keys and tenant IDs. */
     public static final int LEVEL = 5;
 
+    /** The feature level from which their queues keep their order, and erring servers rest. */
+    public static final int POOL_LEVEL = 6;
+
     /** The most slots of one server. */
     public static final int SLOTS = 256;
 
@@ -18,4 +21,12 @@ public final class ServerLimits {
     public static final int CHECK_BYTES = 127;
 
     private ServerLimits() {}
+
+    /**
+     * Returns the longest path of a health check that fits into a seat's code with the other
+     * settings.
+     */
+    public static int checkBytes(final boolean sendsName) {
+        return CHECK_BYTES - (sendsName ? ServerAddress.SENDS_NAME.length() : 0);
+    }
 }

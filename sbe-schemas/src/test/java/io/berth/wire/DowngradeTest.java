@@ -27,6 +27,7 @@ class DowngradeTest {
             throws IOException {
         assertBytesOf(2, any);
         assertBytesOf(4, any);
+        assertBytesOf(5, any);
     }
 
     private static void assertBytesOf(final int version, final StructureCheckTest.Case any)

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerAddressTest {
     @ParameterizedTest
@@ -21,6 +23,33 @@ class ServerAddressTest {
 
         assertEquals(url, address.url());
         assertEquals(address, ServerAddress.ofCode(url + " /health"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "http://a:1/,http://b:2/",
+                "a:1, b:2,",
+                "a:1 b:2\r\n",
+                "http://a:1/;http://b:2",
+                "\uFEFFa:1\u00A0b:2"
+            })
+    void shouldReadAListAsPeopleTypeIt(final String typed) {
+        assertEquals(List.of("http://a:1", "http://b:2"), ServerAddress.urlsIn(typed));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "8001, like 127.0.0.1:8001",
+        "'a:1,:8002', like 127.0.0.1:8002",
+        "',', must look like"
+    })
+    void shouldRefuseAListWithoutAHost(final String typed, final String reason) {
+        final String message =
+                assertThrows(IllegalArgumentException.class, () -> ServerAddress.urlsIn(typed))
+                        .getMessage();
+
+        assertTrue(message.contains(reason), message);
     }
 
     @ParameterizedTest

@@ -19,13 +19,17 @@ public final class ServerRequests {
             String tenant,
             String name,
             String address,
-            String check)
+            String check,
+            boolean sendsName)
             implements IngressMessage {
         @Override
         public void apply(final long timestampNs, final LogEntries log) {
             final StateDigest digest = log.begin(285, timestampNs);
             digest.add(sessionId).add(correlationId).add(action.value()).add(slots);
             digest.add(tenant).add(name).add(address).add(check);
+            if (sendsName) {
+                digest.add(1);
+            }
             if (!log.core.epochs.refuses(sessionId, correlationId)) {
                 log.core.operators.answer(
                         sessionId, correlationId, 0, 0, log.core.servers.change(this));

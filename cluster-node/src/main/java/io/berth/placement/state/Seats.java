@@ -181,7 +181,7 @@ public final class Seats {
         final int wanted = servers.isWanted(server) ? servers.get(server, ServerTable.SLOTS) : 0;
         StateInvariants.holds(
                 seats >= wanted
-                        || servers.get(server, ServerTable.DUE) == 1
+                        || (servers.get(server, ServerTable.DUE) == 1 || servers.isResting(server))
                                 && state.deadlines.isSet(DeadlineQueue.FUNCTION, function),
                 "a server lacks seats, and no timer will start them",
                 server);

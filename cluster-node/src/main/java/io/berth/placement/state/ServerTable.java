@@ -1,6 +1,7 @@
 package io.berth.placement.state;
 
 import io.berth.schemas.snapshot.ServerEncoder;
+import io.berth.schemas.snapshot.ServerRestsEncoder;
 import io.berth.wire.ServerLimits;
 
 /** The servers of functions (rule 72). Exists from feature level 5. */
@@ -33,7 +34,7 @@ public final class ServerTable extends RecordTable {
     /** The worker that has offered it, or else the one that is preferred for its seats, or 0. */
     public static final LongColumn WORKER_ID = ROW.word("workerId");
 
-    /** Cluster time of the last failed start, or 0. */
+    /** Cluster time of the last failed start or report of errors, or 0. */
     public static final LongColumn FAILED_AT_NS = ROW.word("failedAtNs");
 
     /** Token of the latest grant, by which equally busy servers take turns. */
@@ -59,11 +60,28 @@ public final class ServerTable extends RecordTable {
     public static final IntColumn IDLE = ROW.bits(9);
     public static final IntColumn BUSY = ROW.bits(9);
 
+    static {
+        ROW.sinceLevel(ServerLimits.POOL_LEVEL, new ServerRestsEncoder());
+    }
+
+    /** Cluster time until which it has no seats because of its errors, or 0. */
+    public static final LongColumn RESTS_UNTIL_NS = ROW.word("restsUntilNs");
+
+    /** Reports of errors since its last good response or failed start. */
+    public static final IntColumn ERROR_REPORTS = ROW.bits("errorReports", 3);
+
+    /** 1 if the header Host of its requests names the server. */
+    public static final IntColumn SENDS_NAME = ROW.bits("sendsName", 1);
+
     ServerTable() {
         super(ROW);
     }
 
-    /** Returns whether the server should have seats. */
+    public boolean isResting(final int server) {
+        return get(server, RESTS_UNTIL_NS) != 0;
+    }
+
+    /** Returns whether the server is in service: neither drained nor detached. */
     public boolean isWanted(final int server) {
         return get(server, DRAINED) + get(server, DETACHED) == 0;
     }

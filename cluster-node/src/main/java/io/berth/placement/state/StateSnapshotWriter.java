@@ -14,6 +14,7 @@ import io.berth.schemas.snapshot.SharedSlotsEncoder;
 import io.berth.schemas.snapshot.SnapshotEndEncoder;
 import io.berth.schemas.snapshot.SnapshotHeaderEncoder;
 import io.berth.wire.RecordFields;
+import io.berth.wire.ServerLimits;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -79,8 +80,10 @@ public final class StateSnapshotWriter {
                 level <= Math.min(state.level.inForce(), FeatureLevel.NEWEST);
                 level++) {
             writeColumnsOf(level);
+            if (level == ServerLimits.LEVEL) {
+                write(state.servers);
+            }
         }
-        write(state.servers);
         writeEnd();
     }
 

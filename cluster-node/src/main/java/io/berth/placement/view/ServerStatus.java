@@ -8,11 +8,12 @@ import java.util.Locale;
  * @param name that of the worker that has offered itself, or else {@code server-N}.
  * @param address the URL, or the name if there is none or the reader may not know it.
  * @param check the path of the health check, or empty if the check only connects.
+ * @param sendsName whether the header Host of its requests names the server.
  * @param detached whether the server is forgotten as soon as it is empty.
  * @param ready slots that can take a call or have one.
  * @param busy slots that a call or a booking holds, or a call of a dead worker may still hold.
  * @param calls those that have ended, as far as this node has seen them.
- * @param failedAgoMs the time since a seat last failed to start, or -1 if none has.
+ * @param failedAgoMs the time since a seat last failed to start or errors were reported, or -1.
  * @param problem why it failed, or empty if this node does not know.
  */
 public record ServerStatus(
@@ -21,6 +22,7 @@ public record ServerStatus(
         String name,
         String address,
         String check,
+        boolean sendsName,
         boolean offered,
         boolean detached,
         State state,
@@ -37,7 +39,9 @@ public record ServerStatus(
         HEALTHY,
         FAILING,
         DRAINING,
-        DRAINED;
+        DRAINED,
+        /** It has returned only errors, and gets no calls for a while. */
+        RESTING;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT);

@@ -102,6 +102,7 @@ public final class ServerView {
                 name,
                 isForOperator ? address : name,
                 isForOperator ? servers.get(server, ServerTable.CHECK) : "",
+                servers.get(server, ServerTable.SENDS_NAME) == 1,
                 isOffered(server),
                 servers.get(server, ServerTable.DETACHED) == 1,
                 stateOf(server, ready),
@@ -123,6 +124,9 @@ public final class ServerView {
         }
         if (servers.get(server, ServerTable.FAILING) == 1) {
             return State.FAILING;
+        }
+        if (servers.isResting(server)) {
+            return State.RESTING;
         }
         return ready > 0 ? State.HEALTHY : State.PENDING;
     }
@@ -146,6 +150,9 @@ public final class ServerView {
     private String problemOf(final int server, final boolean isForOperator) {
         if (isOutOfContact(server)) {
             return "the cluster has no contact with it";
+        }
+        if (servers.get(server, ServerTable.ERROR_REPORTS) > 0) {
+            return "its last responses were all 5xx or cut off";
         }
         final History history = historyOf(server);
         if (history.problem.isEmpty() || isOffered(server)) {

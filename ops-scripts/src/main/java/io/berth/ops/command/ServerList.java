@@ -5,6 +5,7 @@ import io.berth.control.AnyNode;
 import io.berth.control.ControlException;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.node.control.ServersRoute;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.output.TextTable;
@@ -13,10 +14,14 @@ import io.berth.placement.view.ServerStatus.State;
 import io.berth.text.PlainText;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Reads and prints servers. An empty name stands for all tenants or all functions. */
@@ -75,6 +80,34 @@ final class ServerList {
 
     private List<ServerStatus> named(final List<String> addresses) {
         return last.servers().stream().filter(one -> addresses.contains(one.address())).toList();
+    }
+
+    /**
+     * Throws if a function's new URL has the host and port of another, which would add up their
+     * slots.
+     */
+    void refuseDuplicates(final String ofTenant, final String ofFunction, final List<String> urls) {
+        final Map<String, String> owners = new HashMap<>();
+        final Set<String> added = new LinkedHashSet<>(urls);
+        for (final ServerStatus one : read().servers()) {
+            if (!one.offered() && !one.detached()) {
+                owners.put(
+                        URI.create(one.address()).getAuthority(),
+                        one.tenant() + '/' + one.function() + " as " + one.address());
+                if (one.tenant().equals(ofTenant) && one.function().equals(ofFunction)) {
+                    added.remove(one.address());
+                }
+            }
+        }
+        for (final String url : added) {
+            final String server = URI.create(url).getAuthority();
+            final String owner = owners.put(server, ofTenant + '/' + ofFunction + " as " + url);
+            if (owner != null) {
+                throw new UserError(
+                        "%s also serves %s, and would get the slots of both: detach it there, or pass --allow-duplicate"
+                                .formatted(server, owner));
+            }
+        }
     }
 
     /** Prints the servers, and returns them for a JSON report. */
@@ -144,6 +177,7 @@ final class ServerList {
         map.put("busy", server.busy());
         map.put("calls", server.calls());
         map.put("healthCheck", server.check().isEmpty() ? null : server.check());
+        map.put("hostHeader", server.sendsName() ? "server" : "caller");
         map.put("failedAgoMs", server.failedAgoMs() < 0 ? null : server.failedAgoMs());
         map.put("problem", server.problem().isEmpty() ? null : server.problem());
         return map;

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -247,8 +248,26 @@ public final class ServersCommand {
                         "The path that the health check requests. With '', the check only connects (new servers: '').")
         private String health;
 
+        @Option(
+                names = "--host-header",
+                paramLabel = "caller|server",
+                description =
+                        "Whether the header Host of a route's request stays the caller's, or names the server (new servers: caller).")
+        private HostHeader hostHeader;
+
+        @Option(
+                names = "--allow-duplicate",
+                description =
+                        "Attach a host and port that another function or URL has already, so that it gets the slots of both.")
+        private boolean allowsDuplicate;
+
         @Mixin private TimeoutOption timeout;
         @Mixin private HealthWait wait;
+
+        enum HostHeader {
+            CALLER,
+            SERVER
+        }
 
         @Override
         void check() {
@@ -259,25 +278,33 @@ public final class ServersCommand {
                     "name the function first: berth servers attach NAME URL...");
             Checks.range("--slots", slots, 1, ServerLimits.SLOTS);
             timeout.check();
-            urls =
-                    urls.stream()
-                            .map(
-                                    url ->
-                                            Checks.valid(
-                                                            () ->
-                                                                    new ServerAddress(
-                                                                            url,
-                                                                            Objects.toString(
-                                                                                    health, "")))
-                                                    .url())
-                            .distinct()
-                            .toList();
+            urls = urlsIn(urls);
+            Checks.valid(
+                    () ->
+                            new ServerAddress(
+                                    urls.get(0),
+                                    Objects.toString(health, ""),
+                                    hostHeader == HostHeader.SERVER));
+        }
+
+        private static List<String> urlsIn(final List<String> arguments) {
+            return arguments.stream()
+                    .flatMap(text -> Checks.valid(() -> ServerAddress.urlsIn(text)).stream())
+                    .distinct()
+                    .toList();
         }
 
         @Override
         Map<String, ?> change(final AdminSession cell, final ServerList list) {
             final Map<String, ServerStatus> known = new LinkedHashMap<>();
             readAsOperator(list).forEach(one -> known.put(one.address(), one));
+            if (!allowsDuplicate) {
+                new ServerList(cell, "", "")
+                        .refuseDuplicates(function.tenant(), function.name(), urls);
+            }
+            if (hostHeader == HostHeader.SERVER) {
+                cell.requireLevel(ServerLimits.POOL_LEVEL, "--host-header server");
+            }
             provide(cell, timeout, true);
             for (final String url : urls) {
                 final Optional<ServerStatus> before =
@@ -287,7 +314,10 @@ public final class ServersCommand {
                                 url,
                                 health != null
                                         ? health
-                                        : before.map(ServerStatus::check).orElse(""));
+                                        : before.map(ServerStatus::check).orElse(""),
+                                hostHeader != null
+                                        ? hostHeader == HostHeader.SERVER
+                                        : before.map(ServerStatus::sendsName).orElse(false));
                 final int count = slots != null ? slots : before.map(ServerStatus::slots).orElse(1);
                 require(
                         "attach",
@@ -392,7 +422,15 @@ public final class ServersCommand {
         final List<String> select(final AdminSession cell, final ServerList list) {
             requireServers(cell, function);
             final List<ServerStatus> known = readAsOperator(list);
-            return names.stream().map(name -> find(name, known)).distinct().toList();
+            return names.stream()
+                    .flatMap(
+                            text ->
+                                    isKnown(text, known)
+                                            ? Stream.of(text)
+                                            : Stream.of(text.split(",")))
+                    .map(name -> find(name.strip(), known))
+                    .distinct()
+                    .toList();
         }
 
         /** Applies the action to the named servers, and returns their addresses. */
@@ -418,9 +456,17 @@ public final class ServersCommand {
             return addresses;
         }
 
+        private static boolean isKnown(final String name, final List<ServerStatus> known) {
+            return known.stream().anyMatch(one -> isCalled(one, name));
+        }
+
+        private static boolean isCalled(final ServerStatus server, final String name) {
+            return server.name().equals(name) || server.address().equals(asUrl(name));
+        }
+
         private String find(final String name, final List<ServerStatus> known) {
             return known.stream()
-                    .filter(one -> one.name().equals(name) || one.address().equals(asUrl(name)))
+                    .filter(one -> isCalled(one, name))
                     .map(ServerStatus::address)
                     .findFirst()
                     .orElseThrow(

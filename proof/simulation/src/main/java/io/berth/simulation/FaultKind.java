@@ -29,6 +29,7 @@ public enum FaultKind {
     BAD_STARTS("starts that fail or hang"),
     SERVER_FAILURES("servers that fail"),
     SERVER_HANGS("requests that a server holds beyond their timeout"),
+    SERVER_ERRORS("reports of a server that returns only errors"),
     UNDELIVERED("calls that did not reach their server"),
     OTHER_PROGRAMS("changes in the CPU use of other programs"),
     HOST_FAULTS("faults of a worker's host"),

@@ -135,7 +135,8 @@ final class RoutingOperator {
                                 FunctionCatalog.tenantOf(function),
                                 function,
                                 SimulatedServers.urlOf(function, 0),
-                                ""));
+                                "",
+                                false));
     }
 
     /** Attaches, resizes, drains or detaches a server, or deploys one of the functions. */
@@ -164,7 +165,8 @@ final class RoutingOperator {
                                     FunctionCatalog.tenantOf(function),
                                     function,
                                     address,
-                                    act.perMille(850) ? "" : "/health"));
+                                    act.perMille(850) ? "" : "/health",
+                                    false));
         }
     }
 }

@@ -247,6 +247,17 @@ public final class SimulatedSandboxes extends WorkerSandboxes {
         }
     }
 
+    void reportErrors(final String url) {
+        sandboxes.values().stream()
+                .filter(seat -> seat.ready && url.equals(seat.server))
+                .findFirst()
+                .ifPresent(
+                        seat -> {
+                            world.counts.add(FaultKind.SERVER_ERRORS);
+                            worker.protocol().onServerErrs(seat.id, true);
+                        });
+    }
+
     private void leaveIfIdle(final Sandbox seat) {
         if (seat.ready && seat.runs().isEmpty()) {
             worker.protocol().onSandboxEnding(seat.id);

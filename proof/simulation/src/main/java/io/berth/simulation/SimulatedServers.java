@@ -69,6 +69,9 @@ final class SimulatedServers implements EntryObserver {
         } else if (act.perMille(500)) {
             hanging.add(url);
             world.time.after(act.between(100 * MS, 3 * SECOND), () -> hanging.remove(url));
+            if (world.settings.hasErringServers()) {
+                reportErrors(url, act);
+            }
         } else if (down.add(url)) {
             world.counts.add(FaultKind.SERVER_FAILURES);
             world.trace.add("servers", () -> url + " fails");
@@ -81,6 +84,14 @@ final class SimulatedServers implements EntryObserver {
                 }
             }
             world.time.after(act.between(10 * MS, 6 * SECOND), () -> down.remove(url));
+        }
+    }
+
+    private void reportErrors(final String url, final SimulationRandom act) {
+        for (final SimulatedWorker worker : world.workers) {
+            if (worker.isRunning()) {
+                worker.inside(act.between(0, 100 * MS), () -> worker.sandboxes().reportErrors(url));
+            }
         }
     }
 

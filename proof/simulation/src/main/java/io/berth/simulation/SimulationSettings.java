@@ -84,6 +84,11 @@ public record SimulationSettings(
         return bookings && (seed & 2_048) != 0;
     }
 
+    /** Whether workers report servers that hang as erring, so that those rest. */
+    boolean hasErringServers() {
+        return routing && (seed & 4_096) != 0;
+    }
+
     /** Returns whether an operator changes the documents of tenants, as in one seed of 16. */
     boolean documents() {
         return (seed & 1_920) == 1_792;

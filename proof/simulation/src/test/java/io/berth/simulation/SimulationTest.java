@@ -183,6 +183,8 @@ class SimulationTest {
         "91, large workers",
         "168, versions and shared sandboxes",
         "2056, steady callers",
+        "4098, servers that rest",
+        "4105, servers that rest under bookings",
         "1495, a seat takes the place for which a call waits"
     })
     void shouldKeepEveryPromiseWithServersKeysAndTenantIds(final long seed, final String what) {

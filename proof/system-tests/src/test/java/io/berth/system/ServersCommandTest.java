@@ -67,6 +67,19 @@ class ServersCommandTest {
     }
 
     @Test
+    void shouldGiveAServerItsSlotsTwiceOnlyIfToldTo() {
+        final String address = unusedAddress();
+        berth.ok("servers attach first --no-wait", address);
+
+        berth.expect(2, "servers attach second", address).has("default/first", "--allow-duplicate");
+        berth.expect(2, "servers attach first", address + "/v1").has("--allow-duplicate");
+        berth.expect(1, "functions describe second");
+
+        berth.ok("servers attach second --no-wait --allow-duplicate", address);
+        berth.ok("servers attach second --no-wait --slots 2", address);
+    }
+
+    @Test
     void shouldKeepTheSettingsThatASecondAttachOmits() {
         final String address = unusedAddress();
         assertHas(

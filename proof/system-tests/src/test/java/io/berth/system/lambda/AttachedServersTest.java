@@ -1,6 +1,8 @@
 package io.berth.system.lambda;
 
 import static io.berth.proof.servers.SlotServer.respond;
+import static io.berth.testing.Texts.assertFinds;
+import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,6 +17,7 @@ import io.berth.proof.servers.SlotServer;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.system.Callers;
 import io.berth.system.TestCluster;
+import io.berth.testing.Berth;
 import io.berth.testing.Http;
 import io.berth.wire.PassThrough;
 import io.berth.wire.ServerAddress;
@@ -40,6 +43,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -80,7 +84,8 @@ class AttachedServersTest {
                         0,
                         "echo",
                         "PUT /echo/a%20b?x=1&x=2",
-                        "Cookie: a=b\r\nX-Forwarded-Proto: ftp\r\nX_Berth_Authorizer: forged\r\n",
+                        "Cookie: a=b\r\nX-Forwarded-Proto: ftp\r\nX_Berth_Authorizer: forged\r\n"
+                                + "SCRIPT_NAME: /forged\r\nPath_Info: /forged\r\nX-Original-URL: /forged\r\nX-Rewrite-Url: /forged\r\n",
                         "the body");
 
         assertTrue(response.startsWith("HTTP/1.1 418"), response);
@@ -96,6 +101,42 @@ class AttachedServersTest {
         }
         assertFalse(response.contains("forged") || response.contains("Connection=["), response);
         assertTrue(exchange(0, "echo", "GET /%2e%2e/other", "", "").startsWith("HTTP/1.1 400"));
+    }
+
+    @Test
+    void shouldNameTheServerInTheHostHeaderIfAskedTo() {
+        final SlotServer server = server().route("/echo", AttachedServersTest::echo);
+        create("named", LONG);
+        cluster.berthByAddress().ok("servers attach named --host-header server", server.url());
+        cluster.berthByAddress().ok("servers attach named --slots 2", server.url());
+
+        assertHas(
+                exchange(0, "named", "GET /echo", "", ""),
+                "Host=[127.0.0.1:" + server.port() + "]",
+                "X-forwarded-host=[named.default.localhost]");
+    }
+
+    @Test
+    void shouldRestAServerThatFailsEveryRequestUnlessItIsTheLast() {
+        final SlotServer good = server().route("/work", exchange -> respond(exchange, 200, "good"));
+        final SlotServer broken =
+                server().route("/work", exchange -> respond(exchange, 503, "mine"));
+        create("rested", LONG);
+        final Berth berth = cluster.berthByAddress();
+        berth.ok("servers attach rested", good.url() + ',' + broken.url());
+
+        final long failed =
+                Stream.generate(() -> exchange(0, "rested", "GET /work", "", ""))
+                        .limit(100)
+                        .filter(response -> response.startsWith("HTTP/1.1 503"))
+                        .count();
+        assertTrue(failed <= 12, failed + " requests failed");
+        assertFinds(berth.ok("servers list rested"), broken.port() + " .*responses were all 5xx");
+
+        berth.ok("servers detach rested", good.url());
+        for (int i = 0; i < 10; i++) {
+            assertHas(exchange(0, "rested", "GET /work", "", ""), "mine");
+        }
     }
 
     private static void echo(final HttpExchange exchange) throws IOException {

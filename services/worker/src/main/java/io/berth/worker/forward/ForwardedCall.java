@@ -116,12 +116,16 @@ final class ForwardedCall implements ServerConnection.Listener {
     private static byte[] headOf(final HttpResponse response) {
         final StringBuilder head =
                 HttpHeads.begin().append(response.status().code()).append("\r\n");
+        final boolean namesHeaders = response.headers().contains(HttpHeaderNames.CONNECTION);
         final Iterator<Map.Entry<CharSequence, CharSequence>> all =
                 response.headers().iteratorCharSequence();
         while (all.hasNext()) {
             final Map.Entry<CharSequence, CharSequence> header = all.next();
             final String name = header.getKey().toString();
-            if (!PassThrough.isOfAConnection(name)) {
+            if (!PassThrough.isOfAConnection(name)
+                    && !(namesHeaders
+                            && response.headers()
+                                    .containsValue(HttpHeaderNames.CONNECTION, name, true))) {
                 head.append(name).append(": ").append(header.getValue().toString()).append("\r\n");
             }
         }
@@ -191,6 +195,7 @@ final class ForwardedCall implements ServerConnection.Listener {
 
     @Override
     public void onEnd() {
+        seat.server.onResponse(seat, status >= 500);
         final byte[] rest = length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
         if (isError()) {
             final String text = "the server returned status " + status;
@@ -210,6 +215,7 @@ final class ForwardedCall implements ServerConnection.Listener {
             connection = null;
             seat.connect(this::send, this::onUnreachable);
         } else {
+            seat.server.onResponse(seat, true);
             fail("Server.ConnectionLost", reason, false);
         }
     }

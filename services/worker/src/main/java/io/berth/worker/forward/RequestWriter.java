@@ -35,11 +35,13 @@ final class RequestWriter {
     private final String hostLine;
     private final String path;
     private final String check;
+    private final boolean sendsName;
 
     RequestWriter(final ServerAddress address) {
         hostLine = "Host: " + address.uri().getRawAuthority() + CRLF;
         path = address.uri().getRawPath();
         check = address.check();
+        sendsName = address.sendsName();
     }
 
     Request healthCheck() {
@@ -82,7 +84,8 @@ final class RequestWriter {
                 || !isTarget(text, space + 1, headers - CRLF.length())) {
             return null;
         }
-        boolean hasHost = false;
+        int hostAt = -1;
+        boolean hasForwardedHost = false;
         for (int line = headers;
                 line < text.length();
                 line = text.indexOf(CRLF, line) + CRLF.length()) {
@@ -92,17 +95,25 @@ final class RequestWriter {
                     || name.equalsIgnoreCase("content-length")) {
                 return null;
             }
-            hasHost |= name.equalsIgnoreCase("host");
+            hostAt = name.equalsIgnoreCase("host") ? line : hostAt;
+            hasForwardedHost |= name.equalsIgnoreCase("x-forwarded-host");
         }
         final String target = text.substring(space + 1, headers - CRLF.length());
         if (!path.isEmpty() && PARENT.matcher(target).lookingAt()) {
             return null;
         }
         final String method = text.substring(0, space);
-        final StringBuilder head =
-                begin(method, path + target)
-                        .append(hasHost ? "" : hostLine)
-                        .append(text.substring(headers));
+        final StringBuilder head = begin(method, path + target);
+        if (hostAt < 0 || !sendsName) {
+            head.append(hostAt < 0 ? hostLine : "").append(text.substring(headers));
+        } else {
+            // The caller's line becomes X-Forwarded-Host, unless a trusted proxy has set that.
+            final int rest = hasForwardedHost ? text.indexOf(CRLF, hostAt) + CRLF.length() : hostAt;
+            head.append(hostLine)
+                    .append(text, headers, hostAt)
+                    .append(hasForwardedHost ? "" : "X-Forwarded-")
+                    .append(text.substring(rest));
+        }
         final byte[] body =
                 end == payload.length ? NOTHING : Arrays.copyOfRange(payload, end, payload.length);
         final boolean needsLength = body.length > 0 || method.charAt(0) == 'P';

@@ -114,7 +114,8 @@ final class ServerConnection extends ChannelInboundHandlerAdapter {
             }
             isInformational = head.status().codeClass() == HttpStatusClass.INFORMATIONAL;
             if (!isInformational) {
-                isReusable &= HttpUtil.isKeepAlive(head);
+                // After an exception, some servers close the connection without announcing it.
+                isReusable &= HttpUtil.isKeepAlive(head) && head.status().code() < 500;
                 listener.onHead(head);
             }
         }

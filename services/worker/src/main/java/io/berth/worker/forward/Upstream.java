@@ -16,6 +16,9 @@ final class Upstream {
     /** How often the log repeats why a server fails. The balancer probes it once a second. */
     private static final long REPEAT_NS = TimeUnit.MINUTES.toNanos(1);
 
+    /** Outlasts the longest rest, so that one further error is enough for the next. */
+    private static final long ERRORS_KEPT_NS = TimeUnit.MINUTES.toNanos(3);
+
     final Forwarder.Timings timings;
     final ServerDialer dialer;
     final RequestWriter requests;
@@ -24,6 +27,7 @@ final class Upstream {
     private final Runnable onUnused;
     private final Future<?> timer;
     private final List<ServerSeat> seats = new ArrayList<>();
+    private final ErrorStreak errors = new ErrorStreak();
     private boolean isHealthy;
     private boolean isChecking;
     private long checkDueNs;
@@ -72,7 +76,8 @@ final class Upstream {
 
     private void tick() {
         final long nowNs = System.nanoTime();
-        if (seats.isEmpty() && nowNs - usedNs > 2 * timings.checkIntervalNs()) {
+        final long keptNs = errors.isReported() ? ERRORS_KEPT_NS : 2 * timings.checkIntervalNs();
+        if (seats.isEmpty() && nowNs - usedNs > keptNs) {
             timer.cancel(false);
             onUnused.run();
         }
@@ -86,6 +91,15 @@ final class Upstream {
 
     private boolean isCheckDue(final long nowNs) {
         return !isChecking && (!isHealthy || nowNs - checkDueNs >= 0);
+    }
+
+    /** Counts a response. Only the balancer knows whether the server's pool can do without it. */
+    void onResponse(final ServerSeat seat, final boolean isError) {
+        if (!isError) {
+            errors.onSuccess();
+        } else if (errors.onError(System.nanoTime())) {
+            seat.notices.serverErrs(seat.spec.id(), errors.hasRespondedWell());
+        }
     }
 
     /** Lets a seat that has just finished a call run the check, because all may always be busy. */

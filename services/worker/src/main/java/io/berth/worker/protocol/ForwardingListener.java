@@ -22,6 +22,11 @@ public interface ForwardingListener extends SandboxListener {
     }
 
     @Override
+    default void onServerErrs(final long sandboxId, final boolean hasRespondedWell) {
+        listener().onServerErrs(sandboxId, hasRespondedWell);
+    }
+
+    @Override
     default void onSandboxStopped(final long nowNs, final long sandboxId) {
         listener().onSandboxStopped(nowNs, sandboxId);
     }

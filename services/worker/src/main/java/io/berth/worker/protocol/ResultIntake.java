@@ -46,6 +46,11 @@ final class ResultIntake implements SandboxListener {
     }
 
     @Override
+    public void onServerErrs(final long sandboxId, final boolean hasRespondedWell) {
+        supervisor.serverErrs(sandboxId, hasRespondedWell);
+    }
+
+    @Override
     public void onSandboxStopped(final long nowNs, final long sandboxId) {
         supervisor.stopped(nowNs, sandboxId);
     }

@@ -12,6 +12,9 @@ public interface SandboxListener {
     /** The sandbox is shutting down and can take no further run. Its stop is reported later. */
     default void onSandboxEnding(final long sandboxId) {}
 
+    /** The seat's server returns only errors. It may have responded well since the last report. */
+    default void onServerErrs(final long sandboxId, final boolean hasRespondedWell) {}
+
     /** The sandbox has stopped and released everything, whether or not a stop was requested. */
     void onSandboxStopped(long nowNs, long sandboxId);
 

@@ -13,6 +13,7 @@ import io.berth.schemas.protocol.StartSandboxDecoder;
 import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.wire.BookingMark;
 import io.berth.wire.ResultAttributes;
+import io.berth.wire.ServerLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.Set;
@@ -458,6 +459,18 @@ final class SandboxSupervisor {
         if (sandbox != null) {
             sandbox.spent = true;
             endBookings(sandbox);
+        }
+    }
+
+    void serverErrs(final long seatId, final boolean hasRespondedWell) {
+        if (registration.featureLevel >= ServerLimits.POOL_LEVEL && table.find(seatId) != null) {
+            events.add(
+                    WorkerEventKind.SERVER_ERRS,
+                    seatId,
+                    0,
+                    0,
+                    hasRespondedWell ? 1 : 0,
+                    RefuseReason.NONE);
         }
     }
 

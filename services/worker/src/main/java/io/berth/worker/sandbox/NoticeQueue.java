@@ -109,6 +109,20 @@ public final class NoticeQueue {
                 });
     }
 
+    /** Reports that the seat's server returns only errors. */
+    public void serverErrs(final long sandboxId, final boolean hasRespondedWell) {
+        add(
+                new Notice() {
+                    @Override
+                    void deliver(
+                            final long nowNs,
+                            final SandboxListener listener,
+                            final LongConsumer gone) {
+                        listener.onServerErrs(sandboxId, hasRespondedWell);
+                    }
+                });
+    }
+
     public void stopped(final long sandboxId) {
         stopped(sandboxId, List.of());
     }

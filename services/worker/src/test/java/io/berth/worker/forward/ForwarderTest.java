@@ -17,10 +17,13 @@ import io.netty.handler.ssl.NotSslRecordException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.List;
 import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -78,6 +81,7 @@ class ForwarderTest {
             value = {
                 "GET;HTTP/1.1 200 OK|Keep-Alive: timeout=5|Content-Length: 1||a;200|Content-Length: 1||a",
                 "GET;HTTP/1.1 500 No|Transfer-Encoding: chunked||1|a|1|b|0|X: y||;500||ab",
+                "GET;HTTP/1.1 200 OK|Connection: keep-alive, x-hop|X-Hop: 1|Content-Length: 1||a;200|Content-Length: 1||a",
                 "GET;HTTP/1.0 200 OK|A: b||until the end;200|A: b||until the end",
                 "PUT;HTTP/1.1 100 Continue||HTTP/1.1 103 Hints|Link: x||HTTP/1.1 204 None||;204||",
                 "HEAD;HTTP/1.1 200 OK|Content-Length: 999999||;200|Content-Length: 999999||",
@@ -120,6 +124,51 @@ class ForwarderTest {
         assertTrue(call.error().startsWith("the server failed: "), call.error());
         assertEquals("Server.ConnectionLost", call.attributes.errorType());
         assertEquals(1, server.requests.stream().filter(one -> one.startsWith("POST")).count());
+    }
+
+    @Test
+    void shouldNotReuseAConnectionThatItsServerMayCloseAfterAnError() {
+        final Box seat = seat(CALM, "").started();
+        final Set<Socket> failed = ConcurrentHashMap.newKeySet();
+        server.script =
+                (request, socket) -> {
+                    if (failed.contains(socket)) {
+                        socket.close();
+                    } else {
+                        write(
+                                socket,
+                                failed.isEmpty() && failed.add(socket)
+                                        ? OK.replace("200", "500")
+                                        : OK);
+                    }
+                };
+
+        assertEquals("500|Content-Length: 2||ok", resultOf(pass(seat, "POST")));
+        assertEquals("200|Content-Length: 2||ok", resultOf(pass(seat, "POST")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "200 503 500 502, [true]",
+        "500 cut 500, [false]",
+        "500 500 404 500 500 500, []",
+        "429 429 429 429, []"
+    })
+    void shouldReportAServerThatReturnsOnlyErrors(final String statuses, final String reports) {
+        final Box seat = seat(CALM, "").started();
+        for (final String status : statuses.split(" ")) {
+            server.script =
+                    status.equals("cut")
+                            ? (request, socket) -> socket.close()
+                            : (request, socket) -> write(socket, OK.replace("200", status));
+            final Call call = pass(seat, "POST");
+            assertTrue(
+                    status.equals("cut")
+                            ? !call.error().isEmpty()
+                            : call.text().startsWith(status));
+        }
+
+        assertEquals(reports, seat.errorReports.toString());
     }
 
     @Test

@@ -36,6 +36,28 @@ class RequestWriterTest {
     @CsvSource(
             delimiter = ';',
             value = {
+                "A: 1|Host: shop|B: 2;Host: model:443|A: 1|X-Forwarded-Host: shop|B: 2",
+                "Host: proxy|X-Forwarded-Host: shop;Host: model:443|X-Forwarded-Host: shop",
+                "A: 1;Host: model:443|A: 1"
+            })
+    void shouldNameTheServerInsteadOfTheCallersHostIfAskedTo(
+            final String headers, final String sent) {
+        final byte[] payload =
+                ((char) PassThrough.MARK + "GET /|" + headers + "||")
+                        .replace("|", "\r\n")
+                        .getBytes(ISO_8859_1);
+
+        assertEquals(
+                "GET / HTTP/1.1|" + sent + "||",
+                textOf(
+                        new RequestWriter(ServerAddress.ofCode("https://model:443  host"))
+                                .passed(payload)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
                 "GET /a?b=c||;GET /v1/a?b=c HTTP/1.1|Host: model:8000||",
                 "POST /|host: shop||;POST /v1/ HTTP/1.1|host: shop|Content-Length: 0||",
                 "GET /|Host: a|X: é||GET /||;GET /v1/ HTTP/1.1|Host: a|X: é|Content-Length: 9||GET /||",

@@ -119,6 +119,11 @@ public final class HostDriver implements SandboxListener {
     }
 
     @Override
+    public void onServerErrs(final long id, final boolean hasRespondedWell) {
+        boxes.get(id).errorReports.add(hasRespondedWell);
+    }
+
+    @Override
     public void onSandboxStopped(final long nowNs, final long id) {
         boxes.get(id).state = "stopped";
     }
@@ -197,6 +202,9 @@ public final class HostDriver implements SandboxListener {
         final long id = ++lastId;
         String state = "starting";
         public boolean isEnding;
+
+        /** For each report of errors, whether the server had responded well before. */
+        public final List<Boolean> errorReports = new ArrayList<>();
 
         public Box started() {
             await(() -> !state.equals("starting"));
