@@ -63,7 +63,9 @@ class UrlsTest implements Addresses {
                                         .formatted(function, action, principal, more));
 
         assertEquals(isPublic, plan.functions().get(0).urls().get(0).isPublic());
-        assertEquals(isPublic ? List.of() : List.of("Url.AuthType"), Plans.omitted(plan, true));
+        assertEquals(
+                isPublic ? List.of() : List.of("Url.AuthType"),
+                plan.omissions().stream().filter(Omission::stops).map(Omission::subject).toList());
     }
 
     @Test

@@ -234,11 +234,10 @@ final class Attachments {
         final boolean asksForNoKey = auth.oneOf("AWS_IAM", "NONE").equals("NONE");
         final boolean isPublic = asksForNoKey && (isSam || isPermitted(callee));
         if (asksForNoKey && !isPublic) {
-            auth.note(
+            auth.refuse(
                     "the URL is not public without a permission: add an AWS::Lambda::Permission for "
                             + UrlPermission.ACTION
-                            + " with the principal *",
-                    true);
+                            + " with the principal *");
         }
         final boolean isStreamed =
                 !config.get("InvokeMode").oneOf("BUFFERED", "RESPONSE_STREAM").equals("BUFFERED");
