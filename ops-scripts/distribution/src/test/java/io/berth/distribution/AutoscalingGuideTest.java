@@ -80,6 +80,7 @@ class AutoscalingGuideTest {
             followPeak();
             refuseOtherHosts();
             leaveDuringCalls();
+            leaveWithTheCertificatesOfAFrontEnd();
             leaveAfterTheHostHasGone();
         }
     }
@@ -187,6 +188,41 @@ class AutoscalingGuideTest {
                 machine.run(
                         "pgrep -u berth java || true; find /var/lib/berth -name '*.key' -o -name cluster-certificates"));
         assertFinds(machine.run("berth leave"), "has left or never joined");
+    }
+
+    /** The machine keeps serving with its certificate, as a thief could. */
+    private void leaveWithTheCertificatesOfAFrontEnd() {
+        join("worker,front-end");
+        server.run(
+                """
+                cat >visit.py <<'END'
+                import os, ssl
+                trust = ssl.create_default_context()
+                def handler(event, context):
+                    return [one.hex() for one in trust.get_ca_certs(True) if b"Berth" in one]
+                END
+                berth functions create visit --code visit.py --provisioned 1
+                """);
+        final String visit = "curl -sS -m 10 --cacert /etc/berth/ca.crt https://%s:9000/live";
+        server.run(visit.formatted("10.0.0.2"));
+        server.await("berth invoke visit {}", authority());
+
+        assertFinds(
+                server.run("berth leave 10.0.0.2"),
+                "Revoked the key front-end-10.0.0.2",
+                "The CA is replaced");
+
+        server.run(60, visit.formatted("10.0.0.2"));
+        server.run(visit.formatted("10.0.0.1"));
+        server.await("berth invoke visit {}", authority());
+        assertFinds(server.run("berth leave 10.0.0.2 --json"), "\"replacedCertificates\" : false");
+        machine.run("berth leave");
+    }
+
+    /** Returns the cluster's CA in hexadecimal. */
+    private String authority() {
+        return server.run(
+                "grep -v '^-\\|^berth' /etc/berth/ca.crt | base64 -d | od -An -v -tx1 | tr -d ' \\n'");
     }
 
     private void leaveAfterTheHostHasGone() throws IOException {

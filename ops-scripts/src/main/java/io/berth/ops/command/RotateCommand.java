@@ -67,8 +67,7 @@ abstract class RotateCommand extends NodesCommand implements ChangesCluster {
         @Override
         Map<String, ?> rotate(final RotationContext context) {
             final Map<String, ?> report = new AuthorityRotation(context).run(!keepsLogins);
-            out.println(
-                    "Copy master.key from a node's host to a safe place again, and give its ca.crt to HTTPS clients. Join tokens no longer work.");
+            out.println(AuthorityRotation.NEXT_STEPS);
             return report;
         }
     }

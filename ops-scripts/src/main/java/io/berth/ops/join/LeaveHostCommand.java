@@ -15,9 +15,14 @@ import io.berth.ops.output.ProgressLine;
 import io.berth.ops.setup.SetUpCommand;
 import io.berth.registry.join.Departure;
 import io.berth.registry.join.JoinMessages;
+import io.berth.wire.AccessList;
+import io.berth.wire.Identity;
+import io.berth.wire.PublicKey;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
@@ -30,7 +35,7 @@ import picocli.CommandLine.Parameters;
         name = "leave",
         description = {
             "Drains the worker of a host that has joined, and revokes the host's keys.",
-            "Run it as root on that host, which also stops its services and deletes its keys and certificates. Or name the host with an operator's key, even if the host is gone. You can repeat it. A node's host cannot leave."
+            "Run it as root on that host, which also stops its services and deletes its keys and certificates. Or name the host with an operator's key, even if the host is gone; if it has a front end, the cluster's CA and its public certificates are then replaced too. You can repeat it. A node's host cannot leave."
         })
 public final class LeaveHostCommand extends ReportingCommand {
     private static final Duration POLL = Duration.ofMillis(250);
@@ -53,10 +58,33 @@ public final class LeaveHostCommand extends ReportingCommand {
                     "Stop invocations that are still running after this time: seconds, or a duration from 1ms to 24h (default: ${DEFAULT-VALUE}).")
     private Duration deadline;
 
+    @Option(
+            names = "--keep-certificates",
+            description =
+                    "Leave the certificates of HOST's front end valid, because its disk is erased. Otherwise the CA is replaced, which needs all nodes and deletes all join tokens.")
+    private boolean keepsCertificates;
+
+    @Option(
+            names = "--skip-late",
+            description = "Replace the CA even if a worker or front end does not follow within 2m.")
+    private boolean skipsLate;
+
     @Mixin private ConnectOptions connection;
 
+    private record Outcome(Departure.Keys keys, int stopped) {
+        Map<String, Object> report(final boolean hasReplacedCertificates) {
+            final Map<String, Object> report = new LinkedHashMap<>();
+            report.put("revoked", keys.revoked());
+            report.put("kept", keys.kept());
+            report.put("stoppedSandboxes", stopped);
+            report.put("replacedCertificates", hasReplacedCertificates);
+            return report;
+        }
+    }
+
     /** Any host, on an operator's behalf. */
-    private record NamedHost(Departure departure, AdminSession cluster) implements Leaver {
+    private record NamedHost(Departure departure, AdminSession cluster, PublicKey own)
+            implements Leaver {
         @Override
         public void drain(final Duration deadline) {
             departure.drain(cluster, deadline);
@@ -69,7 +97,7 @@ public final class LeaveHostCommand extends ReportingCommand {
 
         @Override
         public Departure.Keys revoke() throws IOException {
-            return departure.revoke(cluster);
+            return departure.revoke(cluster, own);
         }
     }
 
@@ -94,12 +122,20 @@ public final class LeaveHostCommand extends ReportingCommand {
                 !connection.isGiven(),
                 "name the HOST that leaves, or give no cluster to let this host leave its own");
         final OwnHost own = new OwnHost(output);
-        final Map<String, Object> report = leave(own);
+        final Outcome outcome = leave(own);
+        outcome.keys
+                .kept()
+                .forEach(
+                        name ->
+                                output.warn(
+                                        "an operator's key of this host remains valid: revoke it with 'berth keys withdraw "
+                                                + name
+                                                + "'"));
         out.println(
                 own.hasKeys()
                         ? "This host has left the cluster."
                         : "This host has no key of a worker or front end, so it has left or never joined.");
-        return report;
+        return outcome.report(false);
     }
 
     private Map<String, Object> leaveNamedHost() throws IOException {
@@ -107,8 +143,11 @@ public final class LeaveHostCommand extends ReportingCommand {
                 Departure.of(HostAddress.parse("HOST", host, SetUpCommand.NODE_PORT).host());
         Checks.check(!connection.isLocal(), "no host can join or leave a local cluster");
         nameCell(connection.name());
+        final Outcome outcome;
+        final FormerFrontEnd frontEnd = new FormerFrontEnd(departure, connection, output);
         try (AdminSession cluster = connection.connect()) {
-            departure.requireJoined(cluster.listKeys().list());
+            final AccessList keys = cluster.listKeys().list();
+            departure.requireJoined(keys);
             // The operator's own list of nodes may be incomplete.
             departure.requireNoNode(
                     connection
@@ -119,33 +158,39 @@ public final class LeaveHostCommand extends ReportingCommand {
                                     (int) connection.timeout().toMillis(),
                                     Fields::read)
                             .text("ingress"));
-            final Map<String, Object> report = leave(new NamedHost(departure, cluster));
-            out.println(
-                    departure.host()
-                            + " has left the cluster. If you keep the machine, run 'berth leave' there to stop its services.");
-            return report;
+            if (!keepsCertificates && departure.hasFrontEnd(keys)) {
+                frontEnd.remember(cluster);
+            }
+            final Identity own = connection.handle().identity();
+            outcome =
+                    leave(new NamedHost(departure, cluster, own == null ? null : own.publicKey()));
         }
+        final boolean isReplaced = !keepsCertificates && frontEnd.replaceCertificates(skipsLate);
+        final List<String> revoked = new ArrayList<>(outcome.keys.revoked());
+        if (!outcome.keys.kept().isEmpty()) {
+            // The key that runs this command is on that host too, so it goes last.
+            try (AdminSession cluster = connection.connect()) {
+                revoked.addAll(print(departure.revoke(cluster, null)).revoked());
+            }
+        }
+        out.println(
+                departure.host()
+                        + " has left the cluster. If you keep the machine, run 'berth leave' there to stop its services.");
+        return new Outcome(new Departure.Keys(revoked, List.of()), outcome.stopped)
+                .report(isReplaced);
     }
 
-    private Map<String, Object> leave(final Leaver leaver) throws IOException {
+    private Outcome leave(final Leaver leaver) throws IOException {
         final int stopped = drain(leaver);
         if (stopped > 0) {
             output.warn("the deadline has stopped the calls of " + stopped + " busy sandbox(es)");
         }
-        final Departure.Keys keys = leaver.revoke();
+        return new Outcome(print(leaver.revoke()), stopped);
+    }
+
+    private Departure.Keys print(final Departure.Keys keys) {
         keys.revoked().forEach(name -> out.println("Revoked the key " + name + '.'));
-        keys.kept()
-                .forEach(
-                        name ->
-                                output.warn(
-                                        "an operator's key of this host remains valid: revoke it with 'berth keys withdraw "
-                                                + name
-                                                + "'"));
-        final Map<String, Object> report = new LinkedHashMap<>();
-        report.put("revoked", keys.revoked());
-        report.put("kept", keys.kept());
-        report.put("stoppedSandboxes", stopped);
-        return report;
+        return keys;
     }
 
     /**

@@ -14,8 +14,10 @@ import io.berth.schemas.protocol.WorkerState;
 import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
 import io.berth.wire.KeyOrder;
+import io.berth.wire.PublicKey;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,7 +40,7 @@ public record Departure(String host, Set<HostRole> roles) {
         public static final Remainder NONE = new Remainder(true, 0, 0);
     }
 
-    /** Returns the departure of a host with all its keys, except those of its users. */
+    /** Returns the departure of a host with all its keys, also those of its users. */
     public static Departure of(final String host) {
         return new Departure(
                 host, EnumSet.of(HostRole.WORKER, HostRole.FRONT_END, HostRole.OPERATOR));
@@ -113,12 +115,20 @@ public record Departure(String host, Set<HostRole> roles) {
                 .findFirst();
     }
 
+    /** Returns whether the host has a front end that can still get certificates. */
+    public boolean hasFrontEnd(final AccessList list) {
+        return list.current(HostRole.FRONT_END.keyName(host)) != null;
+    }
+
     /**
      * Revokes the keys that are still valid. If the cluster would refuse one of them, it revokes
      * none.
+     *
+     * @param spared a key that the caller still needs, or null.
      */
-    public Keys revoke(final Handovers.Session leader) throws ControlException {
-        final KeyPlan plan = plan(leader.ask(admin -> admin.keys().list().list()));
+    public Keys revoke(final Handovers.Session leader, final PublicKey spared)
+            throws ControlException {
+        final KeyPlan plan = plan(leader.ask(admin -> admin.keys().list().list()), spared);
         for (final KeyOrder order : plan.orders()) {
             leader.ask(
                     admin -> {
@@ -129,27 +139,39 @@ public record Departure(String host, Set<HostRole> roles) {
         return keysOf(plan);
     }
 
-    KeyPlan plan(final AccessList list) throws ControlException {
+    KeyPlan plan(final AccessList list, final PublicKey spared) throws ControlException {
+        final Grant own = spared == null ? null : list.find(spared);
+        final KeyPlan whole = new KeyPlan(list);
         final KeyPlan plan = new KeyPlan(list);
-        for (final String name : keyNames()) {
-            plan.revoke(name);
+        final Set<String> names = new LinkedHashSet<>(keyNames());
+        if (roles.contains(HostRole.OPERATOR)) {
+            names.addAll(operatorsIn(list));
+        }
+        for (final String name : names) {
+            whole.revoke(name);
+            if (own == null || !own.name().equals(name)) {
+                plan.revoke(name);
+            }
         }
         return plan;
     }
 
     Keys keysOf(final KeyPlan plan) {
-        final String operator = HostRole.OPERATOR.keyName(host);
         return new Keys(
-                plan.orders().stream().map(KeyOrder::name).toList(),
-                plan.result().grants().stream()
-                        .filter(grant -> !grant.isWithdrawn())
-                        .map(Grant::name)
-                        .filter(name -> name.equals(operator) || name.startsWith(operator + '-'))
-                        .distinct()
-                        .toList());
+                plan.orders().stream().map(KeyOrder::name).toList(), operatorsIn(plan.result()));
     }
 
-    /** An operator's key comes last, because the request may depend on it. */
+    /** Returns the valid keys with which root and other users have joined from the host. */
+    private List<String> operatorsIn(final AccessList list) {
+        final String operator = HostRole.OPERATOR.keyName(host);
+        return list.grants().stream()
+                .filter(grant -> !grant.isWithdrawn())
+                .map(Grant::name)
+                .filter(name -> name.equals(operator) || name.startsWith(operator + '-'))
+                .distinct()
+                .toList();
+    }
+
     private List<String> keyNames() {
         return roles.stream().sorted().map(role -> role.keyName(host)).toList();
     }

@@ -74,7 +74,7 @@ public final class LeaveRoutes {
     private void revoke(final ControlRequest request) throws IOException {
         final Departure departure = departure(request);
         request.answerJson(
-                node.withLeader((leader, documents) -> departure.revoke(Admin.of(leader))));
+                node.withLeader((leader, documents) -> departure.revoke(Admin.of(leader), null)));
         node.log().accept("%s has left as %s".formatted(departure.host(), departure.roles()));
     }
 }

@@ -15,6 +15,10 @@ import java.util.function.Function;
  * advance.
  */
 public final class AuthorityRotation {
+    /** What a command prints after a rotation. */
+    public static final String NEXT_STEPS =
+            "Copy master.key from a node's host to a safe place again, and give its ca.crt to HTTPS clients. Join tokens no longer work.";
+
     private final RotationContext context;
     private final RotatingNodes nodes;
     private final RotatingServices services;

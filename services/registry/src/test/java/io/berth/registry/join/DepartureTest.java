@@ -43,17 +43,34 @@ class DepartureTest {
     }
 
     @Test
-    void shouldRevokeTheKeysOfTheHostOnceAndNameThoseOfItsUsers() throws ControlException {
-        final KeyPlan first = HOST.plan(list);
+    void shouldRevokeTheKeysOfTheHostAndOfItsUsersOnce() throws ControlException {
+        final KeyPlan first = HOST.plan(list, null);
         HOST.requireJoined(first.result());
 
-        final List<String> kept = List.of("operator-10.0.0.1-ada");
         assertEquals(
                 new Departure.Keys(
-                        List.of("worker-10.0.0.1", "front-end-10.0.0.1", "operator-10.0.0.1"),
-                        kept),
+                        List.of(
+                                "worker-10.0.0.1",
+                                "front-end-10.0.0.1",
+                                "operator-10.0.0.1",
+                                "operator-10.0.0.1-ada"),
+                        List.of()),
                 HOST.keysOf(first));
-        assertEquals(new Departure.Keys(List.of(), kept), HOST.keysOf(HOST.plan(first.result())));
+        assertEquals(List.of(), HOST.plan(first.result(), null).orders());
+        assertEquals(
+                List.of(true, false),
+                List.of(HOST.hasFrontEnd(list), HOST.hasFrontEnd(first.result())));
+    }
+
+    @Test
+    void shouldNameTheOperatorsThatTheCallerNeedsOrMayNotRevoke() throws ControlException {
+        final String ada = "operator-10.0.0.1-ada";
+        final Departure worker = Departure.ofKey(list.current("worker-10.0.0.1"));
+
+        assertEquals(List.of(ada), HOST.keysOf(HOST.plan(list, list.current(ada).key())).kept());
+        assertEquals(
+                new Departure.Keys(List.of("worker-10.0.0.1"), List.of("operator-10.0.0.1", ada)),
+                worker.keysOf(worker.plan(list, null)));
     }
 
     @Test
@@ -61,7 +78,10 @@ class DepartureTest {
         final AccessList alone =
                 list.withdraw("operator-10.0.0.1-ada", false).withdraw("operator-10.0.0.11", false);
 
-        assertRefused("no operator would have access", () -> HOST.plan(alone));
+        assertRefused("no operator would have access", () -> HOST.plan(alone, null));
+        assertRefused(
+                "no operator would have access",
+                () -> HOST.plan(alone, alone.current("operator-10.0.0.1").key()));
     }
 
     @Test

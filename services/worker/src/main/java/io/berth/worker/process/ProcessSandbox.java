@@ -58,6 +58,7 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
         CodeCache.Code code = null;
         AdapterPort port = AdapterPort.NONE;
         final SandboxSecrets.Watch secrets = host.secrets().watch(this::retire);
+        final Runnable endTrust = host.trust().watch(this::retire);
         try {
             code = host.code(spec);
             step = "fetching its secrets";
@@ -97,6 +98,7 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
                 guest.end().thenRun(code::close);
                 guest.end().thenRun(port::close);
                 guest.end().thenRun(secrets::close);
+                guest.end().thenRun(endTrust);
 
                 code = null;
                 loop.execute(() -> session.launched(guest, end -> hostFault(end, host.check())));
@@ -114,6 +116,9 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
                 code.close();
                 port.close();
                 secrets.close();
+            }
+            if (guest == null) {
+                endTrust.run();
             }
             if (session == null) {
                 log.close();

@@ -17,6 +17,7 @@ import io.berth.worker.load.HostLoad;
 import io.berth.worker.load.ProcessHost;
 import io.berth.worker.load.SpareCounts;
 import io.berth.worker.runtime.CodeCompiler;
+import io.berth.worker.runtime.FunctionTrust;
 import io.berth.worker.runtime.Launch;
 import io.berth.worker.runtime.NoEntryPoint;
 import io.berth.worker.runtime.Runtimes;
@@ -321,6 +322,10 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
 
     public SandboxSecrets secrets() {
         return secrets;
+    }
+
+    FunctionTrust trust() {
+        return settings.runtimes().trust();
     }
 
     SparePool spares() {
