@@ -37,6 +37,7 @@ declare -A package_of=(
   [cargo]=cargo [jq]=jq [make]=make [mvn]=maven ['/usr/bin/pip3']=python3-pip [pipenv]=pipenv
   [buildah]=buildah [skopeo]=skopeo [umoci]=umoci ['docker-registry']=docker-registry [htpasswd]=apache2-utils [openssl]=openssl
   ['qemu-system-x86_64']=qemu-system-x86 ['mkfs.erofs']=erofs-utils [mmdebstrap]=mmdebstrap [pebble]=pebble [keepalived]=keepalived
+  [etcd]=etcd-server [unzip]=unzip
 )
 missing=()
 for program in "${!package_of[@]}"; do

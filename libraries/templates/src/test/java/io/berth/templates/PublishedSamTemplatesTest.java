@@ -18,17 +18,9 @@ import org.junit.jupiter.api.Test;
 
 /** Reads published SAM templates, which are not in the repository. */
 class PublishedSamTemplatesTest {
-    private static final String PROPERTY = "berth.templates.published";
-
     @Test
     void shouldDeployOrListEveryResourceAndEvent() throws IOException {
-        final Path directory =
-                ReferenceData.find("templates", PROPERTY)
-                        .map(all -> all.resolve("sam"))
-                        .orElse(null);
-        if (directory == null) {
-            return;
-        }
+        final Path directory = ReferenceData.TEMPLATES.require().resolve("sam");
         final List<Path> files;
         try (Stream<Path> all = Files.list(directory)) {
             files = all.filter(one -> one.toString().endsWith(".yaml")).sorted().toList();

@@ -7,6 +7,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import static org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder.request;
 
 import io.berth.code.FileTrees;
+import io.berth.testing.SkipReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,15 @@ class KeptLogsTest {
 
     private static void run(final Runnable ending) {
         Sample.ending = ending;
-        LauncherFactory.create().execute(request().selectors(selectClass(Sample.class)).build());
+        // CI must not take the sample's skip for that of a test.
+        LauncherFactory.create()
+                .execute(
+                        request()
+                                .selectors(selectClass(Sample.class))
+                                .configurationParameter(
+                                        "junit.jupiter.extensions.autodetection.exclude",
+                                        SkipReport.class.getName())
+                                .build());
     }
 
     private static String read(final Path file) {

@@ -1,34 +1,43 @@
 package io.berth.testing;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 
 /**
- * Finds others' recordings and templates, in the directory {@code shared} beside the repository.
+ * Others' recordings and templates, in the directory {@code shared} beside the repository or where
+ * a property says.
  */
-public final class ReferenceData {
-    private ReferenceData() {}
+public enum ReferenceData {
+    LAMBDA("lambda", "berth.lambda.recorded"),
+    TEMPLATES("templates", "berth.templates.published");
 
-    /**
-     * Returns a folder, or the one that the property names. If there is none, the test makes no
-     * comparison, and CI says so.
-     */
-    public static Optional<Path> find(final String folder, final String property) {
+    private final String folder;
+    private final String property;
+
+    ReferenceData(final String folder, final String property) {
+        this.folder = folder;
+        this.property = property;
+    }
+
+    /** Returns the folder, or skips the test if there is none. */
+    public Path require() {
+        assumeTrue(exists(), () -> "no reference data in %s: set -D%s".formatted(path(), property));
+        return path();
+    }
+
+    /** A test that checks a part without the data must still end with {@link #require}. */
+    public boolean exists() {
+        return Files.isDirectory(path());
+    }
+
+    private Path path() {
         Path root = Path.of("").toAbsolutePath();
         while (!Files.exists(root.resolve("mvnw"))) {
             root = root.getParent();
         }
-        final Path found =
-                Path.of(System.getProperty(property, root.resolveSibling("shared") + "/" + folder))
-                        .toAbsolutePath();
-        if (!Files.isDirectory(found)) {
-            System.out.printf("NOT COMPARED: %s does not exist; set -D%s%n", found, property);
-        }
-        return Optional.of(found).filter(Files::isDirectory);
-    }
-
-    public static Optional<Path> ofLambda() {
-        return find("lambda", "berth.lambda.recorded");
+        return Path.of(System.getProperty(property, root.resolveSibling("shared") + "/" + folder))
+                .toAbsolutePath();
     }
 }

@@ -1,6 +1,7 @@
 package io.berth.repository;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.testing.Program;
 import java.io.IOException;
@@ -20,9 +21,7 @@ class LineEndsTest {
 
     @Test
     void shouldKeepLineFeedsInScriptsWhereGitConvertsLineEnds() throws IOException {
-        if (!Files.exists(ROOT.resolve(".git"))) {
-            return; // An unpacked archive: git writes nothing here.
-        }
+        assumeTrue(Files.exists(ROOT.resolve(".git")), "this is no Git checkout");
         Program.of(
                         "git -c core.autocrlf=true checkout-index",
                         "--prefix=" + checkout + "/",

@@ -3,6 +3,7 @@ package io.berth.system;
 import static io.berth.system.TestCluster.TENANT;
 import static io.berth.system.TestCluster.threeNodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.MediaDriver;
@@ -30,11 +31,9 @@ class ClientInCTest {
     @ParameterizedTest(name = "as an exception to required links: {0}")
     @ValueSource(booleans = {false, true})
     void shouldCallAFunctionThroughAFollowerOrSayWhyNot(final boolean isExcepted) throws Exception {
-        if (!Files.exists(AERON.resolve("lib/libaeron.so"))) {
-            System.out.println(
-                    "NOT COMPARED: Aeron's C library is not in " + AERON + "; set AERON");
-            return;
-        }
+        assumeTrue(
+                Files.exists(AERON.resolve("lib/libaeron.so")),
+                "Aeron's C library is not in " + AERON + ": set AERON to its prefix");
         Program.requireAll("cc", "unzip", "java");
         final Path clusterJar =
                 Path.of(

@@ -20,17 +20,9 @@ import org.junit.jupiter.api.Test;
 
 /** Reads published Serverless files, which are not in the repository. */
 class PublishedServicesTest {
-    private static final String PROPERTY = "berth.templates.published";
-
     @Test
     void shouldDeployOrListEveryFunctionAndEvent() throws IOException {
-        final Path directory =
-                ReferenceData.find("templates", PROPERTY)
-                        .map(all -> all.resolve("serverless"))
-                        .orElse(null);
-        if (directory == null) {
-            return;
-        }
+        final Path directory = ReferenceData.TEMPLATES.require().resolve("serverless");
         final List<Path> files;
         try (Stream<Path> all = Files.list(directory)) {
             files = all.filter(one -> one.toString().endsWith(".yaml")).toList();

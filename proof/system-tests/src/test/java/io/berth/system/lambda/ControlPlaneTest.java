@@ -45,7 +45,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -115,10 +114,10 @@ class ControlPlaneTest {
     }
 
     static Stream<Arguments> scenarios() throws IOException {
-        final Optional<Path> recordings = ReferenceData.ofLambda();
         final JsonNode recorded =
-                recordings.isPresent()
-                        ? Json.MAPPER.readTree(recordings.get().resolve(RECORDED).toFile())
+                ReferenceData.LAMBDA.exists()
+                        ? Json.MAPPER.readTree(
+                                ReferenceData.LAMBDA.require().resolve(RECORDED).toFile())
                         : null;
         try (InputStream in =
                 ControlPlaneTest.class.getResourceAsStream("/lambda/control-plane.txt")) {
@@ -169,6 +168,8 @@ class ControlPlaneTest {
                                         .equals("InProgress"));
             }
         }
+        // Without the recordings, only the statuses have been compared.
+        ReferenceData.LAMBDA.require();
     }
 
     @Test

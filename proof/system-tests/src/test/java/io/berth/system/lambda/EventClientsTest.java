@@ -33,7 +33,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -180,20 +179,20 @@ class EventClientsTest {
     void shouldRespondAsRecorded() throws Exception {
         ClientScripts.assumeBoto3();
         create("configured");
-        final Optional<Path> recordings = ReferenceData.ofLambda();
+        // The script compares the statuses even without the recordings.
         final String responses =
                 run(
                         ClientScripts.PYTHON,
                         "events_recorded.py",
-                        recordings.map(Path::toString).orElse(""));
-        if (recordings.isEmpty()) {
-            return; // The script has compared the statuses.
-        }
+                        ReferenceData.LAMBDA.exists()
+                                ? ReferenceData.LAMBDA.require().toString()
+                                : "");
+        final Path recordings = ReferenceData.LAMBDA.require();
         for (final Map.Entry<String, JsonNode> file :
                 Json.MAPPER.readTree(responses).properties()) {
             final JsonNode recorded =
                     Json.MAPPER.readTree(
-                            recordings.get().resolve(file.getKey() + ".snapshot.json").toFile());
+                            recordings.resolve(file.getKey() + ".snapshot.json").toFile());
             assertFalse(file.getValue().isEmpty(), file.getKey());
             for (final Map.Entry<String, JsonNode> test : file.getValue().properties()) {
                 new RecordedAnswers(recorded.required(test.getKey())).compareAll(test.getValue());

@@ -40,13 +40,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.SdkBytes;
@@ -210,26 +207,21 @@ class LambdaClientsTest {
                 log[0]);
     }
 
-    /** The recordings are no part of the repository: without them there is no such test. */
     @Tag("long")
-    @TestFactory
-    Stream<DynamicTest> shouldAnswerAsLambdaWasRecordedTo() {
-        return DynamicTest.stream(
-                ReferenceData.ofLambda().stream(),
-                folder -> "field by field",
-                folder -> {
-                    assumeBoto3();
-                    assertEquals(
-                            """
-                    lambda_runtime_error.Payload.requestId: missing
-                    lambda_runtime_error.Payload.stackTrace: missing
-                    lambda_url_echo_http_fixture_default.headers.x-amzn-tls-cipher-suite: missing
-                    lambda_url_echo_http_fixture_default.headers.x-amzn-tls-version: missing
-                    lambda_url_echo_http_fixture_default.headers.x-forwarded-prefix: not recorded
-                    reserved_concurrency.retryAfterSeconds: not recorded
-                    """,
-                            run(PYTHON, "recorded.py", folder.toString()));
-                });
+    @Test
+    void shouldAnswerAsLambdaWasRecordedTo() throws Exception {
+        final String recordings = ReferenceData.LAMBDA.require().toString();
+        assumeBoto3();
+        assertEquals(
+                """
+                lambda_runtime_error.Payload.requestId: missing
+                lambda_runtime_error.Payload.stackTrace: missing
+                lambda_url_echo_http_fixture_default.headers.x-amzn-tls-cipher-suite: missing
+                lambda_url_echo_http_fixture_default.headers.x-amzn-tls-version: missing
+                lambda_url_echo_http_fixture_default.headers.x-forwarded-prefix: not recorded
+                reserved_concurrency.retryAfterSeconds: not recorded
+                """,
+                run(PYTHON, "recorded.py", recordings));
     }
 
     @Tag("long")

@@ -32,7 +32,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -514,32 +513,28 @@ class SqsMappingsTest {
     private static void compareWithRecordings(
             final Map<String, HttpResponse<String>> responses, final JsonNode record)
             throws IOException {
-        final Optional<Path> recordings = ReferenceData.ofLambda();
-        if (recordings.isPresent()) {
-            final JsonNode all =
-                    Json.MAPPER.readTree(
-                            recordings
-                                    .get()
-                                    .resolve("test_lambda_integration_sqs.snapshot.json")
-                                    .toFile());
-            final String prefix = TESTS + "event_source_mapping/test_lambda_integration_sqs.py::";
-            for (final Map.Entry<String, HttpResponse<String>> response : responses.entrySet()) {
-                final String[] names = response.getKey().split(" ");
-                new RecordedAnswers(all.required(prefix + names[0]))
-                        .compare(names[1], response.getValue());
-            }
-            final JsonNode recorded =
-                    all.required(prefix + "test_message_body_and_attributes_passed_correctly")
-                            .findValue("Records")
-                            .get(0);
-            assertEquals(RecordedAnswers.namesOf(recorded), RecordedAnswers.namesOf(record));
-            assertEquals(
-                    recorded.at("/messageAttributes/WeeksOn"),
-                    record.at("/messageAttributes/WeeksOn"));
-            assertEquals(
-                    RecordedAnswers.namesOf(recorded.get("attributes")),
-                    RecordedAnswers.namesOf(record.get("attributes")));
+        final JsonNode all =
+                Json.MAPPER.readTree(
+                        ReferenceData.LAMBDA
+                                .require()
+                                .resolve("test_lambda_integration_sqs.snapshot.json")
+                                .toFile());
+        final String prefix = TESTS + "event_source_mapping/test_lambda_integration_sqs.py::";
+        for (final Map.Entry<String, HttpResponse<String>> response : responses.entrySet()) {
+            final String[] names = response.getKey().split(" ");
+            new RecordedAnswers(all.required(prefix + names[0]))
+                    .compare(names[1], response.getValue());
         }
+        final JsonNode recorded =
+                all.required(prefix + "test_message_body_and_attributes_passed_correctly")
+                        .findValue("Records")
+                        .get(0);
+        assertEquals(RecordedAnswers.namesOf(recorded), RecordedAnswers.namesOf(record));
+        assertEquals(
+                recorded.at("/messageAttributes/WeeksOn"), record.at("/messageAttributes/WeeksOn"));
+        assertEquals(
+                RecordedAnswers.namesOf(recorded.get("attributes")),
+                RecordedAnswers.namesOf(record.get("attributes")));
     }
 
     @Test

@@ -27,10 +27,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class GatewayTest {
-    private static final Path RECORDED =
-            ReferenceData.ofLambda()
-                    .map(all -> all.resolve("test_apigateway_lambda.snapshot.json"))
-                    .orElse(null);
     private static final Cors CORS =
             new Cors(
                     List.of("https://*.a.test"),
@@ -131,11 +127,10 @@ class GatewayTest {
             })
     void shouldMakeTheEventsThatWereRecordedOfAws(final String name, final String line)
             throws IOException {
-        if (RECORDED == null) {
-            return;
-        }
+        final Path file =
+                ReferenceData.LAMBDA.require().resolve("test_apigateway_lambda.snapshot.json");
         final JsonNode recorded =
-                Json.MAPPER.readTree(RECORDED.toFile()).findValue("invocation-" + name);
+                Json.MAPPER.readTree(file.toFile()).findValue("invocation-" + name);
         put(
                 new HttpRoute("ANY", "/{proxy+}", "f", PayloadFormat.V1),
                 new HttpRoute("ANY", "/hardcoded", "f", PayloadFormat.V1));

@@ -8,12 +8,15 @@ import io.berth.bench.peers.SubjectUnderTest;
 import io.berth.bench.peers.replica.DecisionLoader;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("long")
+@Tag("release")
 @Timeout(120)
 final class JraftSubjectTest {
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(3);
