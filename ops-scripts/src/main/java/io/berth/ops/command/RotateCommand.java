@@ -1,5 +1,6 @@
 package io.berth.ops.command;
 
+import io.berth.errors.Failure;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.local.ClusterNodes;
 import io.berth.ops.local.LocalCluster;
@@ -9,7 +10,9 @@ import io.berth.registry.rotation.DataKeyRotation;
 import io.berth.registry.rotation.RotationContext;
 import io.berth.text.PlainText;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -26,7 +29,7 @@ abstract class RotateCommand extends NodesCommand implements ChangesCluster {
     @Option(
             names = "--skip-late",
             description = "After that time, go on without them, unless they are nodes.")
-    private boolean skipsLate;
+    boolean skipsLate;
 
     abstract Map<String, ?> rotate(RotationContext context);
 
@@ -68,7 +71,25 @@ abstract class RotateCommand extends NodesCommand implements ChangesCluster {
         Map<String, ?> rotate(final RotationContext context) {
             final Map<String, ?> report = new AuthorityRotation(context).run(!keepsLogins);
             out.println(AuthorityRotation.NEXT_STEPS);
+            final Optional<Failure> failure = failureIn(report, skipsLate);
+            if (failure.isPresent()) {
+                writeJson(report);
+                throw failure.get();
+            }
             return report;
+        }
+
+        /** A key that stays valid still admits whoever has a copy of it. */
+        static Optional<Failure> failureIn(final Map<String, ?> report, final boolean skipsLate) {
+            return report.get("keptKeys") instanceof Collection<?> kept
+                            && !kept.isEmpty()
+                            && !skipsLate
+                    ? Optional.of(
+                            new Failure(
+                                    "the CA is replaced, but copies of the keys "
+                                            + kept
+                                            + " can still log in: replace each with 'berth keys rotate', or revoke it with 'berth keys withdraw'"))
+                    : Optional.empty();
         }
     }
 
