@@ -14,6 +14,7 @@ import io.berth.ops.cli.ConnectOptions;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.cli.Subcommands;
+import io.berth.ops.local.LocalMasterKey;
 import io.berth.ops.output.TextTable;
 import io.berth.registry.acme.AcmeRoutes;
 import io.berth.registry.node.AcmeAccount;
@@ -178,6 +179,9 @@ public final class CertificatesCommand {
         Map<String, ?> use(final AnyNode nodes, final TenantDocuments documents)
                 throws IOException {
             nameCell(connection.name());
+            if (connection.isLocal()) {
+                LocalMasterKey.ensure(connection.localCluster());
+            }
             final Optional<AcmeAccount> known =
                     AcmeAccount.in(documents.read(NameText.CLUSTER_TENANT, AcmeAccount.SECTION))
                             .filter(
