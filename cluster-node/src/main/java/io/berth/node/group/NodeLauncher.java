@@ -156,7 +156,7 @@ public final class NodeLauncher {
     private int runNode(final GroupMember member) {
         final NodeConfiguration configuration = member.configuration();
         try (member;
-                NodeLocks locks = NodeLocks.acquire(configuration, line -> log(err, line));
+                NodeLocks locks = NodeLocks.acquire(configuration);
                 MetricsServer ignored =
                         MetricsServer.start(
                                 configuration.metrics(),

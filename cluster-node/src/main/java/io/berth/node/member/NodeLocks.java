@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
 /**
@@ -24,11 +23,10 @@ public final class NodeLocks implements AutoCloseable {
     private final List<FileChannel> channels = new ArrayList<>();
     private DriverDirectory driverDirectory;
 
-    public static NodeLocks acquire(
-            final NodeConfiguration configuration, final Consumer<String> log) {
+    public static NodeLocks acquire(final NodeConfiguration configuration) {
         final NodeLocks locks = ofData(configuration.nodeDir());
         try {
-            closeToOthers(configuration.nodeDir(), log);
+            closeToOthers(configuration.nodeDir());
             final Path aeronParent = configuration.aeronDir().getParent();
             if (aeronParent == null) {
                 throw NodeStartException.badConfiguration("berth.aeron.dir must not be the root");
@@ -60,12 +58,12 @@ public final class NodeLocks implements AutoCloseable {
     }
 
     /** Closes a data directory that an operator or an earlier release left open to all users. */
-    private static void closeToOthers(final Path nodeDir, final Consumer<String> log) {
+    private static void closeToOthers(final Path nodeDir) {
         try {
             PrivateFiles.closeToOthers(nodeDir);
         } catch (final IOException e) {
-            log.accept(
-                    "warning: other users of this host may read berth.node.dir=%s, whose mode cannot be changed: %s"
+            throw NodeStartException.badEnvironment(
+                    "other users of this host can read berth.node.dir=%s (%s): run 'chmod o-rwx' on it, or name a directory inside it"
                             .formatted(nodeDir, FileTrees.reason(e)));
         }
     }

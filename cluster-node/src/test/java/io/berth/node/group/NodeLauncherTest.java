@@ -116,6 +116,15 @@ class NodeLauncherTest {
     }
 
     @Test
+    void shouldRefuseADirectoryThatCannotBeClosedToOtherUsers() throws Exception {
+        final Path shared = Files.createDirectory(dir.resolve("shared"));
+        Files.setAttribute(shared, "unix:mode", 01777);
+        properties.setProperty("berth.node.dir", shared.toString());
+        assertEquals(NodeStartException.EXIT_ENVIRONMENT, runConfigured());
+        assertOneLine("other users of this host can read berth.node.dir");
+    }
+
+    @Test
     void shouldSayThatTheDirectoryCannotBeMade() throws Exception {
         final Path file = Files.createFile(dir.resolve("file"));
         properties.setProperty("berth.node.dir", file.resolve("node").toString());
