@@ -86,7 +86,7 @@ public final class ControlServer implements AutoCloseable {
                         configuration.memberList().roster().isEmpty()
                                 ? null
                                 : configuration.ingress());
-        // Refusing this request would make the leader assume that this node never syncs to disk.
+        // Until it has a log, this node is reachable but has synced nothing.
         openRoute(MajoritySync.PATH, request -> request.answer(new Fields().with("position", 0)));
 
         openRoute(EventStoreAddress.PATH, EventStoreAddress.route(configuration.nodeDir()));

@@ -3,7 +3,6 @@ package io.berth.node.repair;
 import io.berth.cluster.Durability;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.control.ControlChannel;
-import io.berth.control.ControlException;
 import io.berth.node.member.MemberContext;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.ToLongFunction;
 
 /**
  * Tells the leader's service how far a majority has synced the log. Every node syncs a change when
@@ -24,12 +22,9 @@ public final class MajoritySync implements AutoCloseable {
     /** How long a node waits for its own sync before it responds with a lower position. */
     static final int RESPONSE_MS = 1_000;
 
-    /** What a node with a faulty disk reports instead of 0, so that it is never assumed to sync. */
-    static final long CANNOT_SYNC = -1;
-
     /**
-     * How long a follower must be unreachable before it is assumed to have synced. A leader without
-     * a majority steps down much sooner, so only the follower's TCP port can be blocked.
+     * How long a change waits for unreachable followers before the log says so. A leader without a
+     * majority steps down much sooner, so only their TCP ports can be blocked.
      */
     private static final long UNREACHABLE_NS = TimeUnit.SECONDS.toNanos(3);
 
@@ -85,28 +80,25 @@ public final class MajoritySync implements AutoCloseable {
 
     /** Recomputes the majority's position. Called whenever a node's synced position changes. */
     synchronized void update() {
-        final int majority = (followers.size() + 1) / 2 + 1;
-        durability.onMajority(ofMajority(majority, follower -> follower.synced));
-        if (1 + followers.stream().filter(follower -> follower.responds).count() < majority) {
-            final long assumed =
-                    ofMajority(majority, follower -> Math.max(follower.synced, follower.assumed));
-            if (assumed > durability.onMajority() && !hasWarned) {
-                hasWarned = true;
-                log.accept(
-                        "warning: changes are acknowledged without proof that a majority has synced them, because too few"
-                                + " nodes report it: upgrade all nodes, and open the TCP port of their ingress between them");
-            }
-            durability.onMajority(assumed);
-        }
+        final long[] positions = new long[followers.size() + 1];
+        Arrays.setAll(positions, i -> i == 0 ? ownSynced.getAsLong() : followers.get(i - 1).synced);
+        Arrays.sort(positions);
+        durability.onMajority(positions[positions.length - majority()]);
     }
 
-    private long ofMajority(final int majority, final ToLongFunction<Follower> position) {
-        final long[] positions = new long[followers.size() + 1];
-        Arrays.setAll(
-                positions,
-                i -> i == 0 ? ownSynced.getAsLong() : position.applyAsLong(followers.get(i - 1)));
-        Arrays.sort(positions);
-        return positions[positions.length - majority];
+    private int majority() {
+        return (followers.size() + 1) / 2 + 1;
+    }
+
+    private synchronized void warnIfOutOfReach() {
+        final boolean isOutOfReach =
+                1 + followers.stream().filter(follower -> follower.responds).count() < majority();
+        if (isOutOfReach && !hasWarned) {
+            log.accept(
+                    "warning: no change is acknowledged, because too few nodes report that they have synced it:"
+                            + " open the TCP port of their ingress between them");
+        }
+        hasWarned = isOutOfReach;
     }
 
     private final class Follower {
@@ -114,7 +106,6 @@ public final class MajoritySync implements AutoCloseable {
         private final BackgroundThread thread =
                 new BackgroundThread("berth-sync-peer", 0, this::run);
         private volatile long synced;
-        private volatile long assumed;
         private volatile boolean responds = true;
 
         Follower(final Peer peer) {
@@ -130,27 +121,22 @@ public final class MajoritySync implements AutoCloseable {
         }
 
         private boolean isNeeded(final long position) {
-            return !isClosed
-                    && position > Math.max(durability.onMajority(), Math.max(synced, assumed));
+            return !isClosed && position > Math.max(durability.onMajority(), synced);
         }
 
         private void follow(final long position) {
             final long sinceNs = System.nanoTime();
             while (isNeeded(position)) {
-                boolean isOlder = false;
                 try {
                     synced = peer.synced(position);
-                    // A node that is starting or fetching the log reports 0.
-                    responds = synced != 0;
+                    responds = true;
                 } catch (final IOException failure) {
                     responds = false;
-                    // A node of release 0.2 refuses the request, and never syncs.
-                    isOlder = failure instanceof ControlException;
-                }
-                if (!responds && (isOlder || System.nanoTime() - sinceNs >= unreachableNs)) {
-                    assumed = position;
                 }
                 update();
+                if (System.nanoTime() - sinceNs >= unreachableNs) {
+                    warnIfOutOfReach();
+                }
                 thread.pause(isNeeded(position) ? RETRY_MS : 0);
             }
         }

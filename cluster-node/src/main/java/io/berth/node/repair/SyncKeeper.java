@@ -30,7 +30,6 @@ final class SyncKeeper implements AutoCloseable {
     private volatile long synced;
     private volatile Runnable afterSync = () -> {};
     private volatile boolean hasEnded;
-    private volatile boolean isFailing;
     private long syncedAtNs = System.nanoTime();
     private boolean hasComplained;
 
@@ -51,13 +50,10 @@ final class SyncKeeper implements AutoCloseable {
         return synced;
     }
 
-    /**
-     * Waits up to the timeout for this position and returns {@link #synced}, or {@link
-     * MajoritySync#CANNOT_SYNC} if every sync since the start has failed.
-     */
+    /** Waits up to the timeout for this position and returns {@link #synced}. */
     long awaitSynced(final long position, final long limitMs) {
         durability.await(() -> synced >= position, limitMs);
-        return isFailing && synced == 0 ? MajoritySync.CANNOT_SYNC : synced;
+        return synced;
     }
 
     private void run() {
@@ -85,7 +81,6 @@ final class SyncKeeper implements AutoCloseable {
             syncedAtNs = System.nanoTime();
             synced = position;
             hasComplained = false;
-            isFailing = false;
             durability.signal();
             afterSync.run();
         } catch (final IOException failure) {
@@ -96,7 +91,6 @@ final class SyncKeeper implements AutoCloseable {
 
     /** Handles a failed sync by scrubbing, stopping the node or logging a warning. */
     void onFailure(final IOException failure) {
-        isFailing = true;
         if (failure instanceof DamageException) {
             // This may be a race with the archive's write, so let the scrub confirm it.
             scrubber.hurry();

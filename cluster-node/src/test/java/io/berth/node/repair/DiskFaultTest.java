@@ -136,7 +136,7 @@ class DiskFaultTest {
 
         assertEquals(1, ends.get());
         assertTrue(log.get(0).matches(".*0-0.rec.*make room.*"), log::toString);
-        assertEquals(MajoritySync.CANNOT_SYNC, keeper.awaitSynced(64, 0));
+        assertEquals(0, keeper.awaitSynced(64, 0));
     }
 
     @Test

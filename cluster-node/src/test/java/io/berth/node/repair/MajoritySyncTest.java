@@ -1,15 +1,15 @@
 package io.berth.node.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
 import io.berth.cluster.Durability;
-import io.berth.control.ControlException;
 import io.berth.node.TestCluster;
 import java.net.ConnectException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -70,40 +70,35 @@ class MajoritySyncTest {
     }
 
     @Test
-    void shouldWarnAndGoOnBesideNodesOfAnOlderRelease() {
-        final MajoritySync.Peer older =
-                position -> {
-                    throw new ControlException(ControlException.NOT_FOUND, "unknown");
-                };
-        try (MajoritySync ignored = start(NEVER_NS, older, older)) {
-            awaitRelease();
-            assertEquals(1, log.size());
-        }
-    }
-
-    @Test
-    void shouldGiveNodesThatAreUnreachableOrStartingTimeToSync() {
-        final long startNs = System.nanoTime();
-        final long limitNs = TimeUnit.MILLISECONDS.toNanos(300);
-        try (MajoritySync ignored = start(limitNs, dead, position -> 0)) {
-            awaitRelease();
-            assertTrue(System.nanoTime() - startNs >= limitNs);
-        }
-    }
-
-    @Test
-    void shouldNeverAssumeThatNodesWithFaultyDisksHaveSynced() {
-        final MajoritySync.Peer faulty =
+    void shouldAcknowledgeNothingAndSayWhyUntilAMajorityCanBeReached() {
+        final AtomicBoolean isOpen = new AtomicBoolean();
+        final MajoritySync.Peer blocked =
                 position -> {
                     questions.incrementAndGet();
-                    return MajoritySync.CANNOT_SYNC;
+                    return isOpen.get() ? position : dead.synced(position);
                 };
-        try (MajoritySync ignored = start(0, faulty, faulty)) {
+        try (MajoritySync ignored = start(0, dead, blocked)) {
             TestCluster.await(
-                    30,
-                    () -> "questions",
-                    () -> {},
-                    () -> questions.get() >= 5 || durability.onMajority() > 0);
+                    30, () -> "questions", () -> {}, () -> questions.get() >= 5 && !log.isEmpty());
+            assertEquals(0, durability.onMajority());
+            assertLinesMatch(
+                    List.of("warning: no change is acknowledged.*open the TCP port.*"), log);
+
+            isOpen.set(true);
+
+            awaitRelease();
+        }
+    }
+
+    @Test
+    void shouldWaitForNodesThatAreStartingOrCannotSync() {
+        final MajoritySync.Peer behind =
+                position -> {
+                    questions.incrementAndGet();
+                    return 0;
+                };
+        try (MajoritySync ignored = start(0, behind, behind)) {
+            TestCluster.await(30, () -> "questions", () -> {}, () -> questions.get() >= 5);
 
             assertEquals(0, durability.onMajority());
         }
