@@ -158,7 +158,7 @@ groups:
         annotations:
           summary: "Sandboxes of {{ $labels.tenant }}/{{ $labels.function }} fail to start. See berth functions describe."
       - alert: BerthServerFails
-        expr: max by (cell, tenant, function, server) (berth_server_state{state="failing"}) > 0
+        expr: max by (cell, tenant, function, server) (berth_server_state{state=~"failing|resting"}) > 0
         for: 2m
         labels: {severity: warning}
         annotations:
