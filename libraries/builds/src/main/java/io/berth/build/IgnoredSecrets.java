@@ -148,11 +148,16 @@ public final class IgnoredSecrets {
             // Any other such file has only certificates.
             return !name.endsWith(".pem");
         }
-        // An ambiguous name counts if a rule singles it out, and not among installed packages.
-        for (Path up = file; up != null && !root.startsWith(up); up = up.getParent()) {
+        // Installed packages lie deeper within an ignored directory than the project's own files.
+        final Path directory = file.getParent();
+        if (AMBIGUOUS.matcher(name).matches()
+                && (root.startsWith(directory) || !ignoresAllIn(directory.getParent()))) {
+            return true;
+        }
+        for (Path up = directory; !root.startsWith(up); up = up.getParent()) {
             if (AMBIGUOUS.matcher(up.getFileName().toString()).matches()
-                    && !ignoresAllIn(up.getParent())
-                    && (up.equals(file) || ignoresAllIn(up))) {
+                    && ignoresAllIn(up)
+                    && !ignoresAllIn(up.getParent())) {
                 return true;
             }
         }

@@ -234,6 +234,7 @@ class LocalCodeTest {
                 ".gitignore:*.pem;authority.pem:BEGIN CERTIFICATE | authority.pem | true",
                 ".gitignore:*.key;staging.key: | staging.key | false",
                 ".gitignore:*.json;service-account.json: | service-account.json | false",
+                ".gitignore:config/;config/credentials.json: | config/credentials.json | false",
                 ".gitignore:*.json;generated.json: | generated.json | true",
                 ".gitignore:secrets/;secrets/db.txt: | secrets/db.txt | false",
                 ".gitignore:*.js;secrets/read.js: | secrets/read.js | true",
