@@ -64,13 +64,11 @@ final class PipSettings {
 
     /** A value continues on indented lines. */
     private static Optional<String> lastValueOf(final String name, final CharSequence text) {
-        return Pattern.compile(
-                        "(?im)^\\h*+"
-                                + name.replace("_", "[-_]")
-                                + "\\h*+[=:](.*+(?:\\R\\h++[^\\s=#;]++$)*+)")
+        final String value = "(.*+(?:\\R\\h++(?![\\w-]++\\h*+=).*+)*+)";
+        return Pattern.compile("(?im)^\\h*+" + name.replace("_", "[-_]") + "\\h*+[=:]" + value)
                 .matcher(text)
                 .results()
-                .map(found -> found.group(1))
+                .map(found -> found.group(1).replaceAll("\\h[#;].*|[\"'\\h]", " "))
                 .reduce((first, second) -> second);
     }
 }

@@ -468,7 +468,7 @@ class PythonBuildsTest {
                         "pip.conf",
                         "\uFEFF[global]\r\nindex_url =\r\n    "
                                 + url
-                                + "\r\nextra-index-url =\r\ntimeout = 5");
+                                + " # ours\r\nextra-index-url =\r\ntimeout = 5");
         project.environment.put("PIP_CONFIG_FILE", settings.toString());
         project.write("api/requirements.txt", "billing");
         project.write("api/app.py", "import billing");
