@@ -29,6 +29,7 @@
         <include>NOTICE</include>
         <!-- The pages outside docs that the manual links to. -->
         <include>README.md</include>
+        <include>CHANGELOG.md</include>
         <include>CONTRIBUTING.md</include>
         <include>client/README.md</include>
         <include>sbe-schemas/README.md</include>

@@ -32,7 +32,7 @@ class LinksTest {
     /** The documents that distribution.xml puts into the archive and the package. */
     private static final Pattern SHIPPED =
             Pattern.compile(
-                    "(docs|examples)(/.*)?|CONTRIBUTING.md|((client|sbe-schemas|services/worker)/)?README.md");
+                    "(docs|examples)(/.*)?|(CHANGELOG|CONTRIBUTING).md|((client|sbe-schemas|services/worker)/)?README.md");
 
     @Test
     void shouldLeadSomewhereFromEveryPage() throws IOException, InterruptedException {
