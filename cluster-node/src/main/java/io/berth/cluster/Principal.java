@@ -30,7 +30,7 @@ public record Principal(PublicKey key, byte[] ticketHash, int nodeId) {
     }
 
     /** Returns the decoded principal, or null if the session has no key. */
-    static Principal decode(final byte[] encoded) {
+    public static Principal decode(final byte[] encoded) {
         final ByteBuffer bytes = ByteBuffer.wrap(encoded);
         if (encoded.length != LENGTH || bytes.getInt() != MARK) {
             return null;

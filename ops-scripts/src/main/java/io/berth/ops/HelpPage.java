@@ -143,7 +143,7 @@ final class HelpPage extends Help {
             berth audit --since 7d --tenant shop
             berth init
             berth init --hosts 10.0.0.1,10.0.0.2,10.0.0.3 --domain apps.example.com
-            berth init --from /mnt/backups --master-key master.key
+            berth init --from /mnt/backups --master-key master.key --revoke-keys none
             berth join --token-file token.txt
             berth join --token-file - --replace 10.0.0.2
             berth leave 10.0.0.4 --deadline 5m

@@ -56,6 +56,12 @@ public final class AccessKeeper implements AutoCloseable {
                     return;
                 }
             }
+            access.onCaughtUp();
+            while (access.holdsLogins()) {
+                if (thread.pause(START_POLL_MS)) {
+                    return;
+                }
+            }
             do {
                 final AccessList list = access.inForce();
                 if (list != kept) {

@@ -178,8 +178,10 @@ public final class IngressGuard implements ControlledFragmentHandler {
             return false;
         }
         final long sessionId = buffer.getLong(offset + SESSION_ID, MessageHeaderDecoder.BYTE_ORDER);
-        // If keys are not required, impersonation gains nothing.
-        final boolean isOwn = !access.inForce().isRequired() || images.get(sessionId) == image;
+        // If keys are not required, impersonation gains nothing. A backup's sessions must wait.
+        final boolean isOwn =
+                !access.inForce().isRequired() && !access.holdsLogins()
+                        || images.get(sessionId) == image;
         if (header.templateId() != ChallengeResponseDecoder.TEMPLATE_ID && isOwn) {
             onLoginOver(sessionId);
         }
@@ -222,9 +224,11 @@ public final class IngressGuard implements ControlledFragmentHandler {
                                 header.offset() + MessageHeaderDecoder.ENCODED_LENGTH,
                                 ResumeSessionDecoder.BLOCK_LENGTH,
                                 ResumeSessionDecoder.SCHEMA_VERSION);
-        if (MessageDigest.isEqual(
-                access.view().ticketHash(sessionId),
-                SessionCredentials.hash(new UUID(message.ticketHigh(), message.ticketLow())))) {
+        if (!access.holdsLogins()
+                && MessageDigest.isEqual(
+                        access.view().ticketHash(sessionId),
+                        SessionCredentials.hash(
+                                new UUID(message.ticketHigh(), message.ticketLow())))) {
             bind(sessionId, image);
         }
     }

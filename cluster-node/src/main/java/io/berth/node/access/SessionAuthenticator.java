@@ -15,6 +15,8 @@ import io.berth.wire.Grant;
 import io.berth.wire.PublicKey;
 import io.berth.wire.Refusal;
 import io.berth.wire.SessionCredentials;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +43,9 @@ public final class SessionAuthenticator implements Authenticator {
     private final Executor checker;
     private final boolean isOnLoopback;
     private final Long2ObjectHashMap<Applicant> applicants = new Long2ObjectHashMap<>();
+
+    /** The keys with which nodes have logged in during a hold. A restored list may be outdated. */
+    private final Set<PublicKey> nodeKeys = new HashSet<>();
 
     private static final class Applicant {
         private long askedMs;
@@ -111,6 +116,9 @@ public final class SessionAuthenticator implements Authenticator {
             session.authenticate(NO_PRINCIPAL);
         } else if (applicant == null) {
             session.reject();
+        } else if (isHeld(applicant)) {
+            // Aeron asks again. Meanwhile the login must not keep the nodes' logins waiting.
+            guard.onLoginOver(session.sessionId());
         } else if (!turnsAway(session, applicant, nowMs)) {
             if (hasToSign(applicant)) {
                 applicant.nonce = NodeAccess.newChallenge();
@@ -121,6 +129,12 @@ public final class SessionAuthenticator implements Authenticator {
         }
     }
 
+    private boolean isHeld(final Applicant applicant) {
+        return access.holdsLogins()
+                && applicant.nodeId == Principal.NO_NODE
+                && !nodeKeys.contains(applicant.key);
+    }
+
     /**
      * Returns whether to challenge the peer. If keys are optional, a cluster on loopback skips
      * signatures that would not change the peer's rights, which saves commands 0.1 s.
@@ -128,7 +142,7 @@ public final class SessionAuthenticator implements Authenticator {
     private boolean hasToSign(final Applicant applicant) {
         final AccessList list = access.inForce();
         final Grant grant = list.find(applicant.key);
-        if (applicant.nodeId != Principal.NO_NODE || list.isRequired()) {
+        if (applicant.nodeId != Principal.NO_NODE || list.isRequired() || access.holdsLogins()) {
             return true;
         }
         return grant != null
@@ -163,6 +177,9 @@ public final class SessionAuthenticator implements Authenticator {
             if (ticketHash == null) {
                 tell(session, applicant, SessionCredentials.refused(Refusal.BAD_SIGNATURE));
             } else if (!turnsAway(session, applicant, nowMs)) {
+                if (access.holdsLogins()) {
+                    nodeKeys.add(applicant.key);
+                }
                 admit(
                         session,
                         new Principal(applicant.key, ticketHash, applicant.nodeId).encode(),

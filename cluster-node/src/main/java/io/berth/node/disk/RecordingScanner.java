@@ -9,8 +9,11 @@ import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.agrona.BitUtil;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** Reads the frames of a recording and checks each header field and checksum. */
 final class RecordingScanner {
@@ -44,6 +47,7 @@ final class RecordingScanner {
     private final byte[] bytes = new byte[CHUNK];
     private final ByteBuffer frames = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
 
+    private Consumer<DirectBuffer> onPayload;
     private Recording recording;
     private long position;
     private long messageEnd;
@@ -64,6 +68,12 @@ final class RecordingScanner {
 
     RecordingScanner() {
         this(RecordingScanner::read);
+    }
+
+    /** Sets what receives the payload of each frame that holds a whole message. */
+    RecordingScanner onPayload(final Consumer<DirectBuffer> receiver) {
+        onPayload = receiver;
+        return this;
     }
 
     static int read(final Path file, final long offset, final byte[] into, final int length)
@@ -165,6 +175,12 @@ final class RecordingScanner {
         if (problem != null
                 || !isPadding && (at + aligned > limit || !takeData(at, aligned, onMismatch))) {
             return false;
+        }
+        if (onPayload != null
+                && !isPadding
+                && bytes[at + DataHeaderFlyweight.FLAGS_FIELD_OFFSET]
+                        == (byte) DataHeaderFlyweight.BEGIN_AND_END_FLAGS) {
+            onPayload.accept(new UnsafeBuffer(bytes, at + HEADER, length - HEADER));
         }
         position += aligned;
         if (isPadding

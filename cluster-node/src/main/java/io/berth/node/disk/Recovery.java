@@ -93,6 +93,13 @@ public final class Recovery {
         new Recovery(directory, Holder.BACKUP).inspect();
     }
 
+    /** Returns the position at which a node would continue the log of a backup. */
+    public static long logEnd(final Path backup) throws IOException {
+        final Recovery recovery = new Recovery(backup, Holder.BACKUP);
+        recovery.inspect();
+        return recovery.ends.getOrDefault(recovery.log, 0L);
+    }
+
     /** Returns whether there is an archive. Deletes what an interrupted first start left behind. */
     private boolean hasArchive() throws IOException {
         if (Files.exists(SyncMark.file(nodeDir)) || !segments().isEmpty()) {

@@ -36,7 +36,7 @@ public abstract class MemberContext {
 
     public synchronized NodeAccess access() {
         if (access == null) {
-            access = new NodeAccess(configuration, log);
+            access = new NodeAccess(configuration, log).holdIfRestored();
         }
         return access;
     }

@@ -28,6 +28,9 @@ public final class NodeAccess {
     /** The file in the node's directory that holds the last known public keys. */
     public static final String KNOWN_FILE = "known.keys";
 
+    /** The file that a restore leaves in the node's directory, until its keys may be accepted. */
+    public static final String HOLD_FILE = "logins-held";
+
     /** The route by which the event store learns the keys. */
     public static final String LIST_PATH = "/key-list";
 
@@ -39,6 +42,8 @@ public final class NodeAccess {
     private final AccessList ofNewCell;
     private final CountDownLatch current = new CountDownLatch(1);
     private volatile AccessList lastKnown;
+    private volatile boolean holdsLogins;
+    private volatile boolean hasCaughtUp;
     private Identity identity;
     private long identityMs;
 
@@ -48,6 +53,30 @@ public final class NodeAccess {
         final Grant first = configuration.access().firstOperator();
         ofNewCell = first == null ? null : AccessList.OPEN.add(first).require(true);
         lastKnown = readKnown();
+    }
+
+    /** Admits only nodes if the state is restored, because it may have keys that were revoked. */
+    NodeAccess holdIfRestored() {
+        holdsLogins = Files.exists(nodeDir.resolve(HOLD_FILE));
+        return this;
+    }
+
+    public boolean holdsLogins() {
+        return holdsLogins;
+    }
+
+    public void releaseLogins() throws IOException {
+        DurableFiles.delete(nodeDir.resolve(HOLD_FILE));
+        holdsLogins = false;
+    }
+
+    /** Returns whether {@link #inForce} has every change that was committed at the start. */
+    public boolean hasCaughtUp() {
+        return hasCaughtUp;
+    }
+
+    public void onCaughtUp() {
+        hasCaughtUp = true;
     }
 
     /** Returns a random nonce for a peer to sign. */

@@ -27,6 +27,15 @@ public record CodeKey(String tenant, String digest) {
 
     /** Returns the prefix that the names of all the tenant's files share. */
     String tenantPrefix() {
+        return prefixOf(tenant);
+    }
+
+    /** Whether a stored file belongs to the tenant. */
+    public static boolean isOfTenant(final Path file, final String tenant) {
+        return file.getFileName().toString().startsWith(prefixOf(tenant));
+    }
+
+    private static String prefixOf(final String tenant) {
         return Sha256.of(tenant.getBytes(StandardCharsets.UTF_8)).substring(0, TENANT_DIGITS) + '-';
     }
 

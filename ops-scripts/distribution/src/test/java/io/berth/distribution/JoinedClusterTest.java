@@ -200,7 +200,7 @@ class JoinedClusterTest {
                             Program.of("cp -a", operator.home().resolve("backup"), host.home())
                                     .ok();
                             host.run(
-                                    "berth cluster restore --from backup --config /etc/berth/node.properties");
+                                    "berth cluster restore --from backup --replace-events --config /etc/berth/node.properties");
                         });
         nodes.forEach(host -> keepRunning(host, "node events worker front-end"));
         operator.await(
@@ -437,7 +437,13 @@ class JoinedClusterTest {
         stopServices(operator);
         operator.run("rm -r /etc/berth /var/lib/berth .config");
 
-        assertFinds(setUp(operator, "berth init --from backup --master-key master.key", true), RAN);
+        assertFinds(
+                setUp(
+                        operator,
+                        "berth init --from backup --master-key master.key --revoke-keys none",
+                        true),
+                "paused until 'berth events resume --all'");
+        operator.run("berth events resume --all");
 
         stopServices(operator);
         operator.run("dpkg --purge berth");

@@ -57,6 +57,8 @@ class RestoredClusterTest {
 
         surviveBadStores();
         operator.run("berth events pause --all");
+        operator.run(
+                "berth keys add ann --role operator $(berth keys make ann.key | grep -o 'berth-public-[^ ]*' | head -1)");
         for (int event = 0; event < 5; event++) {
             cluster.send(
                     1,
@@ -73,14 +75,19 @@ class RestoredClusterTest {
             cluster.server(number).close();
         }
 
+        askForRevokedKeys();
         refuseDamage(name);
         cluster.create(
                 List.of(4, 5, 6),
                 LOGIN.formatted("secret"),
-                "--from " + BUCKET + " --master-key master.key");
+                "--from " + BUCKET + " --master-key master.key --revoke-keys ann");
 
         assertEquals("\"kept\"", cluster.call(5).strip());
         assertEquals("\"from an image\"", cluster.send(6, "boxed", "-d {}").strip());
+        assertFinds(operator.run(1, "berth keys list --key ann.key"), "revoked");
+        operator.await("berth cluster status --json | jq .eventStore.paused", "^true");
+        assertFalse(operator.run("berth logs marked-function").contains("waiting-"));
+        operator.run("berth events resume --all");
         operator.await("berth logs marked-function | grep -o 'waiting-.' | sort -u | wc -l", "^5");
         assertEquals(
                 "",
@@ -162,6 +169,17 @@ class RestoredClusterTest {
                 sent + " with an image of " + imageBytes);
     }
 
+    private void askForRevokedKeys() {
+        assertFinds(
+                cluster.server(4)
+                        .run(
+                                2,
+                                LOGIN.formatted("secret")
+                                        + "berth init --hosts 10.0.0.4,10.0.0.5,10.0.0.6 --master-key master.key --from "
+                                        + BUCKET),
+                "which keys were revoked.*--revoke-keys");
+    }
+
     private void refuseDamage(final String name) {
         final String verify = "berth backups verify --master-key master.key --from " + BUCKET;
         assertFinds(operator.run(verify), name + " is intact");
@@ -178,7 +196,7 @@ class RestoredClusterTest {
                         .run(
                                 1,
                                 LOGIN.formatted("secret")
-                                        + "berth init --hosts 10.0.0.4,10.0.0.5,10.0.0.6 --master-key master.key --from "
+                                        + "berth init --hosts 10.0.0.4,10.0.0.5,10.0.0.6 --master-key master.key --revoke-keys none --from "
                                         + BUCKET),
                 name + " is damaged, because " + piece);
         operator.run(request("-T intact", "/berth/" + piece));

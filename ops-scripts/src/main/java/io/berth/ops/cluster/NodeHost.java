@@ -16,6 +16,7 @@ import io.berth.node.roster.HostRoster;
 import io.berth.node.storage.EpochFiles;
 import io.berth.ops.install.MemberSettings;
 import io.berth.ops.local.NodeFiles;
+import io.berth.registry.restore.KeyCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -132,22 +134,35 @@ public final class NodeHost {
                                 lines));
     }
 
-    /** Replaces the stopped node's state with a backup, and returns the report. */
-    public Map<String, Object> restore(final Path from, final boolean withoutEvents) {
-        final EventRestore events = new EventRestore(from, withoutEvents, lines);
+    /**
+     * Replaces the stopped node's state with a backup, and returns the report.
+     *
+     * @param revoked the words of {@link RevokeOption}.
+     */
+    public Map<String, Object> restore(
+            final Path from, final EventRestore.Choice choice, final List<String> revoked) {
+        final EventRestore events = new EventRestore(from, choice, lines);
         final Optional<NodeConfiguration> member = member();
         events.requireStore(member.isPresent(), "berth events init");
+        events.requireConsent(member.stream().map(NodeConfiguration::nodeDir).toList());
         final String command =
-                "restore --from " + quoted(from.toAbsolutePath().normalize()) + events.options();
+                "restore --from "
+                        + quoted(from.toAbsolutePath().normalize())
+                        + events.options()
+                        + (revoked.isEmpty()
+                                ? ""
+                                : " --revoke-keys " + quoted(String.join(",", revoked)));
+        final Supplier<Map<String, Object>> restoreNode = () -> restoreNode(from, revoked, command);
         if (events.replacesStore()) {
             return whileStopped(
-                    member.get(), () -> restoreWithMember(from, command, events, member.get()));
+                    member.get(),
+                    () -> restoreWithMember(restoreNode, command, events, member.get()));
         }
         // A running member would keep the replacements that the node forgets.
         final Map<String, Object> report =
                 member.filter(HostRoster::exists)
-                        .map(own -> whileStopped(own, () -> restoreNode(from, command)))
-                        .orElseGet(() -> restoreNode(from, command));
+                        .map(own -> whileStopped(own, restoreNode::get))
+                        .orElseGet(restoreNode);
         if (member.isPresent() && hasStore(member.get())) {
             events.describe();
         }
@@ -155,12 +170,12 @@ public final class NodeHost {
     }
 
     private Map<String, Object> restoreWithMember(
-            final Path from,
+            final Supplier<Map<String, Object>> restoreNode,
             final String command,
             final EventRestore events,
             final NodeConfiguration member) {
         final Map<String, Object> report =
-                events.isAlone() ? Map.of("member", member.nodeId()) : restoreNode(from, command);
+                events.isAlone() ? Map.of("member", member.nodeId()) : restoreNode.get();
         events.putInto(member.nodeDir());
         if (events.isAlone()) {
             onOtherHosts(command);
@@ -170,13 +185,17 @@ public final class NodeHost {
         return report;
     }
 
-    private Map<String, Object> restoreNode(final Path from, final String command) {
+    private Map<String, Object> restoreNode(
+            final Path from, final List<String> revoked, final String command) {
         final StoredBackup backup = StoredBackup.in(from);
         backup.verify(lines);
         return whileStopped(
                 () -> {
                     final int epoch = backup.epochAfter(EpochFiles.used(node.nodeDir()));
-                    backup.putInto(node.nodeDir(), epoch);
+                    final KeyCheck keys =
+                            new KeyCheck(
+                                    backup.directory(), List.of(node.nodeDir()), Set.of(), revoked);
+                    backup.putInto(node.nodeDir(), epoch, keys);
                     forgetReplacements();
                     lines.accept(
                             "node %d has the state of %s, of cluster %s; its previous state is in %s"
@@ -185,6 +204,7 @@ public final class NodeHost {
                                             backup.manifest().takenAt(),
                                             backup.manifest().cluster(),
                                             node.nodeDir().resolve("replaced")));
+                    keys.summary().ifPresent(lines);
                     onOtherHosts(command);
                     lines.accept("then: " + START);
                     lines.accept(

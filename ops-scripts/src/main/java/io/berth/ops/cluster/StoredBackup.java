@@ -6,7 +6,6 @@ import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.node.disk.DamageException;
 import io.berth.node.member.Membership;
-import io.berth.node.member.NodeAccess;
 import io.berth.node.repair.LogEnd;
 import io.berth.node.repair.NodeRepair;
 import io.berth.node.storage.BackupChecksums;
@@ -14,6 +13,7 @@ import io.berth.node.storage.BackupManifest;
 import io.berth.node.storage.Checkpoints;
 import io.berth.node.storage.EpochFiles;
 import io.berth.ops.local.NodeFiles;
+import io.berth.registry.restore.KeyCheck;
 import io.berth.storage.DurableFiles;
 import io.berth.storage.PrivateFiles;
 import java.io.IOException;
@@ -133,8 +133,9 @@ record StoredBackup(Path directory, BackupManifest manifest) {
     }
 
     /** Replaces a stopped node's state and keeps the previous state next to it. */
-    void putInto(final Path data, final int epoch) throws IOException {
+    void putInto(final Path data, final int epoch, final KeyCheck keys) throws IOException {
         prepare(data);
+        keys.leaveIn(data);
         // Write the restore mark first: without it, the node would reuse an old epoch.
         EpochFiles.markRestored(data, epoch);
         replace(data);
@@ -161,7 +162,6 @@ record StoredBackup(Path directory, BackupManifest manifest) {
         NodeFiles.putAside(data);
         NodeFiles.copy(directory, data);
         DurableFiles.delete(data.resolve(NodeRepair.MARKER));
-        Files.deleteIfExists(data.resolve(NodeAccess.KNOWN_FILE));
         Files.deleteIfExists(data.resolve(Membership.RESIZE_LOCK));
     }
 }

@@ -13,6 +13,7 @@ import io.berth.ops.cluster.EpochTool;
 import io.berth.ops.cluster.EventRestore;
 import io.berth.ops.cluster.LogPurge;
 import io.berth.ops.cluster.NodeHost;
+import io.berth.ops.cluster.RevokeOption;
 import io.berth.ops.cluster.RollingRestart;
 import io.berth.ops.cluster.ServiceRestart;
 import io.berth.ops.cluster.SkipEntryTool;
@@ -25,6 +26,7 @@ import io.berth.ops.local.LocalEventStore;
 import io.berth.ops.local.LocalKeys;
 import io.berth.ops.local.LocalMasterKey;
 import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.NodeFiles;
 import io.berth.ops.network.CheckNetworkCommand;
 import io.berth.text.PlainText;
 import java.nio.file.Files;
@@ -340,7 +342,9 @@ public final class ClusterCommand {
                 "For other clusters, run it with --config on each node's host; it prints the next step.",
                 "For a local cluster, the command starts the nodes and raises the cluster epoch, which invalidates the ids"
                         + " and tokens issued since the backup. It then starts the workers and returns when calls run.",
-                "If the backup includes the event store, that is restored too, and starts paused. A backup of only the store leaves the nodes alone.",
+                "Keys that were revoked after the backup stay revoked.",
+                "An event store that has data is replaced only with --replace-events."
+                        + " A restored store starts paused. A backup of only the store leaves the nodes alone.",
                 "Each node and member keeps its previous state in data/replaced."
             })
     static final class RestoreCommand extends RecoveryCommand {
@@ -365,12 +369,30 @@ public final class ClusterCommand {
                 description = "Leave the event store as it is, with the events that it has now.")
         private boolean withoutEvents;
 
+        @Option(
+                names = "--replace-events",
+                description =
+                        "Replace the event store, which loses the events that it has accepted since the backup.")
+        private boolean replacesEvents;
+
+        @Mixin private RevokeOption revoke;
+
+        private EventRestore.Choice eventChoice() {
+            Checks.check(
+                    !(withoutEvents && replacesEvents),
+                    "--without-events keeps the event store, and --replace-events replaces it: give only one");
+            if (withoutEvents) {
+                return EventRestore.Choice.KEEP;
+            }
+            return replacesEvents ? EventRestore.Choice.REPLACE : EventRestore.Choice.NONE;
+        }
+
         @Override
         Map<String, ?> onHost(final NodeHost host) {
             Checks.check(
                     settle.time == null,
                     "with --config, give --settle to 'berth cluster raise-epoch', the last step");
-            final Map<String, ?> report = host.restore(source, withoutEvents);
+            final Map<String, ?> report = host.restore(source, eventChoice(), revoke.names());
             BackupKey.problem(source, List.of(host.masterKey())).ifPresent(output::warn);
             return report;
         }
@@ -378,9 +400,11 @@ public final class ClusterCommand {
         @Override
         Map<String, ?> onCell() {
             final LocalCluster cluster = localCluster();
-            final EventRestore events = new EventRestore(source, withoutEvents, out::println);
+            final EventRestore events =
+                    EventRestore.of(cluster, source, eventChoice(), out::println);
             events.requireStore(
                     !cluster.eventMembers().isEmpty(), "berth cluster start --event-members 1");
+            events.requireConsent(cluster.eventMembers().stream().map(NodeFiles::data).toList());
             if (events.isAlone()) {
                 events.replace(cluster);
                 BackupKey.problem(source, LocalMasterKey.files(cluster)).ifPresent(output::warn);
@@ -390,7 +414,7 @@ public final class ClusterCommand {
                 return Map.of("eventMembers", cluster.eventMembers().size());
             }
             final ClusterRestore restore = new ClusterRestore(cluster, out::println);
-            final int epoch = restore.replace(source);
+            final int epoch = restore.replace(source, revoke.names().toArray(String[]::new));
             events.replace(cluster);
             BackupKey.problem(source, LocalMasterKey.files(cluster)).ifPresent(output::warn);
             if (noStart) {

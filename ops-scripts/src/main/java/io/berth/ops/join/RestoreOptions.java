@@ -13,7 +13,9 @@ import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.Output;
 import io.berth.ops.cluster.BackupKey;
 import io.berth.ops.cluster.ClusterBackup;
+import io.berth.ops.cluster.EventRestore;
 import io.berth.ops.cluster.NodeHost;
+import io.berth.ops.cluster.RevokeOption;
 import io.berth.ops.install.MemberSettings;
 import io.berth.ops.local.NodeFiles;
 import io.berth.ops.setup.SetUpCommand;
@@ -22,6 +24,7 @@ import io.berth.registry.backup.BackupLocation;
 import io.berth.registry.backup.BackupRepository;
 import io.berth.registry.join.JoinMessages;
 import io.berth.registry.join.Restoration;
+import io.berth.registry.restore.KeyCheck;
 import io.berth.storage.DurableFiles;
 import io.berth.storage.PrivateFiles;
 import io.berth.tls.Trust;
@@ -67,11 +70,11 @@ final class RestoreOptions {
             description = "With --from: your copy of the cluster's master key.")
     private Path masterKey;
 
-    @Option(
-            names = "--keep-events-paused",
-            description =
-                    "With --from: do not run the restored events until 'berth events resume --all'.")
+    /** Restored events are always paused. */
+    @Option(names = "--keep-events-paused", hidden = true)
     private boolean keepsEventsPaused;
+
+    @Mixin private RevokeOption revoke;
 
     @Mixin private LocationOptions options;
 
@@ -95,8 +98,12 @@ final class RestoreOptions {
     Optional<MasterKey> masterKey() throws IOException {
         if (from == null) {
             Checks.check(
-                    given == null && masterKey == null && !keepsEventsPaused && !options.isGiven(),
-                    "--backup, --master-key, --endpoint, --secrets and --keep-events-paused need --from");
+                    given == null
+                            && masterKey == null
+                            && !keepsEventsPaused
+                            && !options.isGiven()
+                            && revoke.names().isEmpty(),
+                    "--backup, --master-key, --endpoint, --secrets, --revoke-keys and --keep-events-paused need --from");
             Checks.check(
                     !isInterrupted(),
                     "a restore was interrupted on this host: repeat 'berth init' with --from");
@@ -106,6 +113,10 @@ final class RestoreOptions {
         Checks.check(
                 isDone() || isInterrupted() || !Membership.hasData(HostFiles.nodeDirectory()),
                 "this host already has a cluster's data: restore on empty hosts, or use 'berth cluster restore'");
+        Checks.check(
+                isDone() || !revoke.names().isEmpty(),
+                "a new host cannot know which keys were revoked after the backup: "
+                        + KeyCheck.ADVICE);
         master = LocationOptions.masterKeyIn(masterKey == null ? HostFiles.masterKey() : masterKey);
         return Optional.of(master);
     }
@@ -169,9 +180,10 @@ final class RestoreOptions {
             }
         }
 
-        final String id = UUID.randomUUID().toString();
-        restoration.begin(id, !keepsEventsPaused);
-        install(restoration, output);
+        // The ID tells the other hosts which keys to revoke. No name contains a space.
+        final String id = UUID.randomUUID() + " " + String.join(" ", revoke.names());
+        restoration.begin(id);
+        install(restoration, id, output);
         try (Stream<Path> files = Files.walk(restoration.directory())) {
             // The service gets the outermost directory last, so that it cannot redirect root.
             for (final Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -185,9 +197,13 @@ final class RestoreOptions {
                         Stream.ofNullable(origin).toList()));
         output.out()
                 .printf(
-                        "Restored the backup %s. When the cluster starts, it revokes the old hosts' keys and %s.%n",
-                        Objects.toString(name, location.to()),
-                        keepsEventsPaused ? "keeps its events paused" : "runs the waiting events");
+                        "Restored the backup %s. When the cluster starts, it revokes the old hosts' keys.%n",
+                        Objects.toString(name, location.to()));
+        if (BackupManifest.isIn(restoration.backup().resolve("events"))) {
+            output.out()
+                    .println(
+                            "Events, schedules and mappings stay paused, because events that ended after the backup would run again: check 'berth events list', then run 'berth events resume --all'.");
+        }
         output.out()
                 .println(
                         "It sends no backups until you run 'berth backups take', in case this is a rehearsal.");
@@ -233,7 +249,7 @@ final class RestoreOptions {
                             HostCommand.RESPONSE_MS)) {
                 restoration.receive(in);
             }
-            install(restoration, output);
+            install(restoration, id, output);
             markDone(new Done(id, "the host at " + first.address(), List.of()));
             output.out().println("Restored the backup of the first host.");
         }
@@ -242,7 +258,8 @@ final class RestoreOptions {
         }
     }
 
-    private static void install(final Restoration restoration, final Output output) {
+    private static void install(
+            final Restoration restoration, final String id, final Output output) {
         new NodeHost(
                         HostService.NODE.file(),
                         line -> {
@@ -250,7 +267,10 @@ final class RestoreOptions {
                                 output.tell(line);
                             }
                         })
-                .restore(restoration.backup(), false);
+                .restore(
+                        restoration.backup(),
+                        EventRestore.Choice.NONE,
+                        Stream.of(id.split(" ")).skip(1).toList());
     }
 
     private static void markDone(final Done done) throws IOException {

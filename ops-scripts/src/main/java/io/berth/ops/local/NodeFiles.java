@@ -4,6 +4,7 @@ import io.berth.authority.MasterKeyFile;
 import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
 import io.berth.code.FileTrees;
+import io.berth.node.member.NodeAccess;
 import io.berth.node.storage.BackupManifest;
 import io.berth.node.storage.Checkpoints;
 import io.berth.storage.DurableFiles;
@@ -49,6 +50,11 @@ public final class NodeFiles {
     /** Returns whether a node has written a log in the directory. */
     public static boolean hasLog(final Path data) {
         return data.resolve("cluster").resolve("recording.log").toFile().length() > 0;
+    }
+
+    /** Returns whether a process has run on the log in the directory. */
+    public static boolean hasUsedLog(final Path data) throws IOException {
+        return hasLog(data) && !isUnusedCopy(data.resolve("cluster"));
     }
 
     /** Returns the relative paths of the directories that hold state other than code. */
@@ -160,7 +166,7 @@ public final class NodeFiles {
         final String name = file.getFileName().toString();
         return CodeKey.isFileName(name)
                 || name.matches(
-                        "cluster|archive|synced|code|replaced|restored-(epoch|position)|resizing|resized|node\\.lock|recording\\.log|.*\\.(rec|catalog|dat)");
+                        "cluster|archive|synced|code|replaced|restored-(epoch|position)|logins-held|(revocations|valid-keys)\\.json|known\\.keys|resizing|resized|node\\.lock|recording\\.log|.*\\.(rec|catalog|dat)");
     }
 
     /**
@@ -196,6 +202,9 @@ public final class NodeFiles {
                     List.of(
                             "restored-epoch",
                             "restored-position",
+                            "revocations.json",
+                            NodeAccess.HOLD_FILE,
+                            NodeAccess.KNOWN_FILE,
                             "archive",
                             CodeStore.DIRECTORY,
                             Checkpoints.DIRECTORY,

@@ -12,11 +12,14 @@ import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.NodeFiles;
+import io.berth.registry.restore.KeyCheck;
 import io.berth.storage.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,7 +43,8 @@ class ClusterBackupTest {
             final Path data = NodeFiles.data(cluster.node(1));
 
             new ClusterBackup(cluster, line -> {}).take(dir);
-            StoredBackup.in(dir).putInto(data, 2);
+            StoredBackup.in(dir)
+                    .putInto(data, 2, new KeyCheck(dir, List.of(data), Set.of(), List.of()));
 
             assertEquals(3, CodeStore.filesOf(data).size());
             assertEquals(1, CodeStore.filesOf(data.resolve("replaced")).size());

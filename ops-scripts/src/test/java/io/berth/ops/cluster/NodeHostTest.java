@@ -13,6 +13,7 @@ import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeLocks;
 import io.berth.node.member.SkipProperty;
 import io.berth.node.storage.EpochFiles;
+import io.berth.ops.cluster.EventRestore.Choice;
 import io.berth.ops.local.NodeFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +62,10 @@ class NodeHostTest {
 
     private NodeHost host(final int node) {
         return new NodeHost(settings(node), said::add);
+    }
+
+    private Map<String, Object> restore(final int node, final Path from, final Choice events) {
+        return host(node).restore(from, events, List.of());
     }
 
     private String skips(final int node) {
@@ -120,8 +126,8 @@ class NodeHostTest {
         Files.writeString(data(1).resolve("cell-epoch"), "5");
         host(0).backup(backup);
 
-        assertEquals(4, host(2).restore(backup, false).get("heldFor"));
-        host(1).restore(backup, false);
+        assertEquals(4, restore(2, backup, Choice.NONE).get("heldFor"));
+        restore(1, backup, Choice.NONE);
 
         assertEquals(6, EpochFiles.restored(data(1)));
         assertEquals("log 0", Files.readString(data(1).resolve("cluster/recording.log")));
@@ -150,12 +156,12 @@ class NodeHostTest {
         host(2).backup(dir.resolve("right"));
 
         NodeFiles.putAside(data(1)); // and the copy failed
-        host(1).restore(dir.resolve("wrong"), false);
-        host(1).restore(dir.resolve("right"), false);
+        restore(1, dir.resolve("wrong"), Choice.NONE);
+        restore(1, dir.resolve("right"), Choice.NONE);
         assertEquals("log 1", Files.readString(kept));
 
         Files.createFile(data(1).resolve("cluster/cluster-mark.lnk"));
-        host(1).restore(dir.resolve("wrong"), false);
+        restore(1, dir.resolve("wrong"), Choice.NONE);
         assertEquals("log 2", Files.readString(kept));
     }
 
@@ -165,15 +171,15 @@ class NodeHostTest {
         host(0).backup(backup);
 
         try (NodeLocks running = NodeLocks.ofData(data(1))) {
-            assertRefused("stop the node first", () -> host(1).restore(backup, false));
+            assertRefused("stop the node first", () -> restore(1, backup, Choice.NONE));
         }
-        assertRefused("such as " + backup, () -> host(1).restore(backup.getParent(), false));
-        assertRefused("move it first", () -> host(2).restore(backup, false));
+        assertRefused("such as " + backup, () -> restore(1, backup.getParent(), Choice.NONE));
+        assertRefused("move it first", () -> restore(2, backup, Choice.NONE));
         Files.writeString(backup.resolve("cluster/recording.log"), "lo");
-        assertRefused("34 of 37 bytes", () -> host(1).restore(backup, false));
+        assertRefused("34 of 37 bytes", () -> restore(1, backup, Choice.NONE));
         Files.writeString(backup.resolve("cluster/recording.log"), "log 8");
         assertTrue(
-                assertThrows(Failure.class, () -> host(1).restore(backup, false))
+                assertThrows(Failure.class, () -> restore(1, backup, Choice.NONE))
                         .getMessage()
                         .contains("recording.log is damaged"));
         assertThrows(Failure.class, () -> ClusterBackup.verify(backup, line -> {}));
@@ -192,15 +198,19 @@ class NodeHostTest {
         final Path backup = dir.resolve("backup");
         host(0).backup(backup);
 
-        assertRefused("berth events init", () -> host(1).restore(backup, false));
+        assertRefused("berth events init", () -> restore(1, backup, Choice.NONE));
         final Path member = addMember(1);
         Files.writeString(
                 Files.createDirectories(member.resolve("cluster")).resolve("recording.log"),
                 "later");
-        assertRefused("is damaged", () -> host(1).restore(backup.resolve("events"), false));
+        assertRefused(
+                "add --replace-events to lose those, or --without-events",
+                () -> restore(1, backup, Choice.NONE));
+        assertRefused("--replace-events", () -> restore(1, backup.resolve("events"), Choice.NONE));
+        assertRefused("is damaged", () -> restore(1, backup.resolve("events"), Choice.REPLACE));
         assertEquals(List.of("log 1", "later"), List.of(logIn(data(1)), logIn(member)));
 
-        host(1).restore(backup, true);
+        restore(1, backup, Choice.KEEP);
         assertEquals(List.of("log 0", "later"), List.of(logIn(data(1)), logIn(member)));
         assertTrue(said.toString().contains("the event store is not restored"), said::toString);
     }

@@ -189,7 +189,11 @@ class ClusterByAddressTest {
         ingress = hosts.ingress();
         for (final int node : hosts.ids()) {
             final Output said =
-                    BERTH.run("cluster restore --from", backup, "--config", settings(hosts, node));
+                    BERTH.run(
+                            "cluster restore --revoke-keys none --from",
+                            backup,
+                            "--config",
+                            settings(hosts, node));
             assertHas(said.out(), "berth cluster raise-epoch --epoch 2 --ingress " + ingress);
         }
         hosts.startNodes();

@@ -57,7 +57,15 @@ class EventCommandsTest {
         assertEquals(2, json("events cancel --function f").get("cancelled").asInt());
         assertEquals(4, json("cluster stop").get("stoppedProcesses").asInt());
 
-        berth.ok("cluster restore --settle 0ms --from", backup);
+        assertHas(berth.ok("cluster restore --settle 0ms --from", backup), "it keeps its events");
+        berth.ok("events show", later);
+        berth.ok("cluster stop");
+        assertHas(
+                berth.expect(2, "cluster restore --from", backup.resolve("events")).err(),
+                "--replace-events");
+        assertHas(
+                berth.ok("cluster restore --settle 0ms --replace-events --from", backup),
+                "berth events resume --all");
         assertTrue(json("cluster status").at("/eventStore/paused").asBoolean());
         assertEquals(1, json("usage").at("/total/requests").asInt());
         berth.expect(1, "events show", later);

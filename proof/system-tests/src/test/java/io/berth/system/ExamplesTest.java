@@ -162,7 +162,7 @@ class ExamplesTest {
         berth.ok("cluster backup --to", dir.resolve("backup"));
         berth.ok("cluster stop");
         FileTrees.delete(cluster.resolve("node-0/data/code"));
-        berth.ok("cluster restore --settle 0ms --from", dir.resolve("backup"));
+        berth.ok("cluster restore --settle 0ms --without-events --from", dir.resolve("backup"));
 
         assertEquals(checksum, result("invoke shell --payload abc"));
     }

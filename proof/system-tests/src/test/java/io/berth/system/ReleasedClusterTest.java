@@ -30,6 +30,7 @@ import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalKeys;
 import io.berth.ops.local.LocalProcess;
 import io.berth.proof.harness.Harness;
+import io.berth.registry.restore.KeyCheck;
 import io.berth.testing.Http;
 import io.berth.testing.Program;
 import io.berth.tls.ClusterTls;
@@ -113,8 +114,8 @@ class ReleasedClusterTest {
                                     IoUtil.delete(
                                             member.directory().resolve("data").toFile(), false));
             final ClusterRestore restore = new ClusterRestore(cluster, line -> {});
-            final int epoch = restore.replace(backup);
-            new EventRestore(backup, false, line -> {}).replace(cluster);
+            final int epoch = restore.replace(backup, KeyCheck.NONE);
+            new EventRestore(backup, EventRestore.Choice.NONE, line -> {}).replace(cluster);
             restore.raise(epoch, Duration.ZERO);
             start(cluster);
 
@@ -140,7 +141,7 @@ class ReleasedClusterTest {
 
             final ClusterRestore restore = new ClusterRestore(cluster, line -> {});
             final int epoch = restore.replace(backup);
-            new EventRestore(backup, false, line -> {}).replace(cluster);
+            new EventRestore(backup, EventRestore.Choice.REPLACE, line -> {}).replace(cluster);
             restore.raise(epoch, Duration.ZERO);
             start(cluster);
 

@@ -16,6 +16,7 @@ import io.berth.registry.network.WorkerPaths;
 import io.berth.registry.node.LeaderDuties;
 import io.berth.registry.node.OwnNode;
 import io.berth.registry.restart.WorkerRestartRoute;
+import io.berth.registry.restore.RevocationKeeper;
 import io.berth.registry.rotation.RotationRoutes;
 import io.berth.registry.secrets.SecretRoutes;
 import io.berth.registry.tls.CertificateRoute;
@@ -29,6 +30,7 @@ import org.agrona.CloseHelper;
 public final class Registry implements NodeExtension {
     private final List<AutoCloseable> parts = new ArrayList<>();
     private OwnNode node;
+    private RevocationKeeper revocations;
     private volatile BackupSchedule backups;
 
     @Override
@@ -37,6 +39,8 @@ public final class Registry implements NodeExtension {
             final ControlServer control,
             final Consumer<String> log) {
         node = new OwnNode(configuration, log);
+        revocations = new RevocationKeeper(node, control);
+        parts.add(revocations);
         control.route(CertificateRequest.PATH, new CertificateRoute(node));
         new WorkerPaths(node).addTo(control);
         parts.add(new JoinRoutes(node, control));
@@ -45,6 +49,7 @@ public final class Registry implements NodeExtension {
     @Override
     public void serve(final GroupContext context, final ControlServer control) {
         node.onStart(context);
+        revocations.start();
         new AccessRoutes(node).addTo(control);
         new SecretRoutes(node).addTo(control);
         new LeaveRoutes(node).addTo(control);

@@ -14,6 +14,7 @@ import io.berth.events.EventState;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.Signal;
 import io.berth.proof.events.StoreMembers;
+import io.berth.proof.harness.Harness;
 import io.berth.system.TestCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -270,7 +270,7 @@ class SecretsTest {
         assertEquals(List.of(), filesWith(MARK, backups));
         assertEquals(List.of(), filesWith("BERTH DATA KEY", backups));
 
-        final String restore = "cluster restore --no-start --from";
+        final String restore = "cluster restore --no-start --replace-events --from";
         assertFalse(berth(0, restore, backups.resolve("running")).contains("master key"));
         final byte[] masterKey = Files.readAllBytes(key);
         Files.delete(key);
@@ -283,7 +283,10 @@ class SecretsTest {
         for (final String name : List.of("worker-0.key", "front-end.key")) {
             Files.delete(local.directory().resolve("keys").resolve(name));
         }
-        berth(0, "cluster restore --settle 0ms --from", backups.resolve("running"));
+        berth(
+                0,
+                "cluster restore --settle 0ms --replace-events --from",
+                backups.resolve("running"));
         local.frontEnds().awaitReady();
         assertEquals(MARK, call("last"));
     }

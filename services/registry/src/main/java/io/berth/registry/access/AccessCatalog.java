@@ -9,14 +9,17 @@ import io.berth.control.front.SharedAccess;
 import io.berth.control.front.SharedKey;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
+import io.berth.registry.node.OwnNode;
 import io.berth.registry.node.Resealing;
 import io.berth.wire.NameText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Reads and changes the cluster's access keys and custom hosts. They are one file, which a section
@@ -46,6 +49,11 @@ public final class AccessCatalog {
 
     public Stored read() throws IOException {
         return read(documents.read(NameText.CLUSTER_TENANT, SECTION), storage::get);
+    }
+
+    /** Returns the keys and hosts as this node knows them. */
+    public static SharedAccess of(final OwnNode node) throws IOException {
+        return read(node.section(SECTION), node::file).access;
     }
 
     static Stored read(final JsonNode section, final Source files) throws IOException {
@@ -95,6 +103,25 @@ public final class AccessCatalog {
                     if (key.imported()) {
                         draft.revoked().put(id, key.tenant());
                     }
+                });
+    }
+
+    /**
+     * Revokes the keys with matching IDs.
+     *
+     * @param imports the tenants of further revoked keys, which front ends' files may still have.
+     */
+    public void revokeAll(final Predicate<String> ids, final Map<String, String> imports)
+            throws IOException {
+        change(
+                "revoke-restored-access-keys",
+                draft -> {
+                    draft.revoked().putAll(imports);
+                    draft.keys().stream()
+                            .filter(key -> key.imported() && ids.test(key.id()))
+                            .forEach(key -> draft.revoked().put(key.id(), key.tenant()));
+                    draft.keys()
+                            .removeIf(key -> ids.test(key.id()) || imports.containsKey(key.id()));
                 });
     }
 

@@ -125,6 +125,9 @@ public final class AccessRoutes {
         final Grant grant = frontEndKey(request);
         final FrontEndPoll poll =
                 ControlJson.read(request.body(MAX_POLL_BYTES), FrontEndPoll.class);
+        if (poll.usesAccess()) {
+            node.requireRevocations();
+        }
         final Durability log = node.context().storage().durability();
         final long seen = log.lastChange();
         final Applied applied = asLeader();

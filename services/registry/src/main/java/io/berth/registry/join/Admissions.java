@@ -200,6 +200,7 @@ final class Admissions {
                     ControlException.BUSY, "it has not caught up with the cluster yet");
         }
         publish();
+        node.requireRevocations();
         // A stranger must not be able to make the node open sessions. The host asks the others if
         // this one lags.
         final String digest = node.digest(NameText.CLUSTER_TENANT);

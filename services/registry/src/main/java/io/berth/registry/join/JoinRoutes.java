@@ -105,7 +105,7 @@ public final class JoinRoutes implements AutoCloseable {
             try {
                 if (node.hasState()) {
                     admissions.publish();
-                    if (restoration.finish(node)) {
+                    if (restoration.finish()) {
                         return;
                     }
                 }
@@ -114,9 +114,7 @@ public final class JoinRoutes implements AutoCloseable {
                     reported = Errors.reason(ex);
                     node.log()
                             .accept(
-                                    (restoration.awaitsEvents()
-                                                    ? "the restored events do not run yet: "
-                                                    : "the keys of the first hosts are not authorised yet: ")
+                                    "the keys of the first hosts are not authorised yet: "
                                             + reported);
                 }
             }

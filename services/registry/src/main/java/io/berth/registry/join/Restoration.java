@@ -4,10 +4,8 @@ import io.berth.catalog.TenantDocuments;
 import io.berth.client.AdminClient;
 import io.berth.client.CellEpochInfo;
 import io.berth.code.FileTrees;
-import io.berth.events.EventClient;
 import io.berth.registry.backup.BackupPlan;
 import io.berth.registry.backup.BackupTree;
-import io.berth.registry.node.OwnNode;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.schemas.protocol.KeyState;
 import io.berth.schemas.protocol.RejectReason;
@@ -36,8 +34,13 @@ import java.util.zip.ZipOutputStream;
  * in the node's directory record them, so each is repeated after a crash.
  */
 public final class Restoration {
+    /**
+     * The name of an operator's key whose private half is discarded. It lets a restore revoke all
+     * other operators' keys.
+     */
+    public static final String PLACEHOLDER = "restore-placeholder";
+
     private static final String OLD_KEYS = "old-keys";
-    private static final String PAUSED_EVENTS = "paused-events";
 
     private static final String END = "end";
     private static final long POLL_NS = 10_000_000L;
@@ -60,10 +63,7 @@ public final class Restoration {
     /**
      * Records what the node must do once it has a leader. The ID tells this restore from any other.
      */
-    public void begin(final String id, final boolean resumesEvents) throws IOException {
-        if (resumesEvents) {
-            DurableFiles.write(directory.resolve(PAUSED_EVENTS), List.of());
-        }
+    public void begin(final String id) throws IOException {
         DurableFiles.write(directory.resolve(OLD_KEYS), List.of(id));
     }
 
@@ -116,6 +116,7 @@ public final class Restoration {
                         .collect(Collectors.toSet());
         final Set<String> addresses = HostKeys.hostsIn(list);
         final Set<String> names = new HashSet<>(HostKeys.operatorsOn(list, addresses));
+        names.add(PLACEHOLDER);
         addresses.forEach(
                 host ->
                         names.addAll(
@@ -132,27 +133,14 @@ public final class Restoration {
                 .toList();
     }
 
-    boolean awaitsEvents() {
-        return !hasOldKeys() && Files.exists(directory.resolve(PAUSED_EVENTS));
-    }
-
     void onKeysReplaced() throws IOException {
         DurableFiles.delete(directory.resolve(OLD_KEYS));
     }
 
-    /** Lets the events run, and deletes the backup. Returns false while the keys come first. */
-    boolean finish(final OwnNode node) throws IOException {
+    /** Deletes the backup. Returns false while the keys come first. */
+    boolean finish() throws IOException {
         if (hasOldKeys()) {
             return false;
-        }
-        if (awaitsEvents()) {
-            new EventClient(
-                            node.configuration().ingress(),
-                            node.context().access()::identity,
-                            Duration.ofSeconds(10))
-                    .pauseStore(false);
-            DurableFiles.delete(directory.resolve(PAUSED_EVENTS));
-            node.log().accept("the restored events run again");
         }
         FileTrees.delete(directory);
         return true;

@@ -73,19 +73,28 @@ final class TrialCall implements ControlRoute {
         if (context.window().look(journal -> journal.directory().candidates()).isEmpty()) {
             return "No function was called, because the cluster has no worker yet.";
         }
-        final String name = "berth-join-trial-" + node.configuration().nodeId();
-        deploy(name, new CodeClient(node.configuration().ingress(), context.access()::identity));
+        final EventClient store =
+                new EventClient(node.configuration().ingress(), context.access()::identity, LIMIT);
         try {
-            invoke(
-                    name,
-                    new EventClient(
-                            node.configuration().ingress(), context.access()::identity, LIMIT));
+            if (store.status().paused()) {
+                return "No function was called, because the event store is paused until 'berth events resume --all'.";
+            }
+            deployAndInvoke(context, store);
             return "A function was deployed, ran in a sandbox, and was deleted.";
         } catch (final EventStoreException ex) {
             if (ex.outcome() == Outcome.NO_STORE) {
                 return "No function was called, because the cluster has no event store.";
             }
             throw new ControlException(ControlException.BUSY, ex.getMessage());
+        }
+    }
+
+    private void deployAndInvoke(final GroupContext context, final EventClient store)
+            throws IOException {
+        final String name = "berth-join-trial-" + node.configuration().nodeId();
+        deploy(name, new CodeClient(node.configuration().ingress(), context.access()::identity));
+        try {
+            invoke(name, store);
         } finally {
             node.withLeader((leader, documents) -> leader.deleteFunction(TENANT, name));
         }

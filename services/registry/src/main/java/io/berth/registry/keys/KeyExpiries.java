@@ -21,7 +21,7 @@ import java.util.Map;
 public final class KeyExpiries {
     public static final int FEATURE_LEVEL = 5;
 
-    private static final String SECTION = "expiries";
+    public static final String SECTION = "expiries";
 
     /** With 90 bytes each, they take at most a sixth of the document. */
     private static final int MAX_KEYS = 500;

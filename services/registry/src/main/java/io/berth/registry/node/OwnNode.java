@@ -35,6 +35,7 @@ public final class OwnNode {
     private final MasterKeyFile masterKey;
     private volatile GroupContext context;
     private volatile Parsed parsed = new Parsed("", Json.object());
+    private volatile boolean awaitsRevocations;
     private CodeClient nodes;
 
     private record Parsed(String digest, JsonNode document) {}
@@ -70,6 +71,23 @@ public final class OwnNode {
     /** Whether the node runs and has once caught up with a leader. */
     public boolean hasState() {
         return context != null && context.access().isCurrentWithin(0);
+    }
+
+    /** Whether the state is restored, and may have access keys or tokens that were revoked. */
+    public boolean awaitsRevocations() {
+        return awaitsRevocations;
+    }
+
+    public void awaitsRevocations(final boolean awaits) {
+        awaitsRevocations = awaits;
+    }
+
+    public void requireRevocations() throws ControlException {
+        if (awaitsRevocations) {
+            throw new ControlException(
+                    ControlException.BUSY,
+                    "it accepts the restored keys only after 'berth cluster raise-epoch'");
+        }
     }
 
     public GroupContext context() throws ControlException {
@@ -144,7 +162,11 @@ public final class OwnNode {
     public void awaitEnrolment() throws ControlException {
         final NodeAccess access = context().access();
         final PublicKey key = access.identity().publicKey(); // also creates the key's file
-        if (!Await.until(TIMEOUT, () -> access.known().refusal(key) != Refusal.UNKNOWN_KEY)) {
+        if (!Await.until(
+                TIMEOUT,
+                () ->
+                        (access.holdsLogins() ? access.inForce() : access.known()).refusal(key)
+                                != Refusal.UNKNOWN_KEY)) {
             throw new ControlException(
                     ControlException.BUSY,
                     "it has not enrolled its key yet, which needs a leader: check 'berth cluster status' and try again");

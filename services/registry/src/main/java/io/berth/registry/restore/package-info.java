@@ -1,0 +1,2 @@
+/** Keeps a restore from bringing back keys that were revoked after its backup. */
+package io.berth.registry.restore;
