@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.proof.harness.Harness;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.events.EventInfo;
 import io.berth.events.EventState;
@@ -414,6 +415,26 @@ class KafkaMappingsTest extends OnKafka {
 
         awaitCommitted("reborn", 3);
         assertEquals(List.of("0", "0", "1", "0"), offsets("reborn"));
+    }
+
+    @Test
+    void shouldSkipNoRecordOfATopicThatIsRecreatedAtOnce() throws Exception {
+        createFilled("twin", 2);
+        map("twin", "TRIM_HORIZON", ",'BatchSize':1");
+        awaitCommitted("twin", 2);
+
+        admin.deleteTopics(List.of("twin")).all().get();
+        admin.createTopics(List.of(new NewTopic("twin", 1, (short) 1))).all().get();
+        try (KafkaProducer<byte[], byte[]> out = compressingProducer("none")) {
+            for (int i = 0; i < 3; i++) {
+                out.send(new ProducerRecord<>("twin", null));
+            }
+        }
+
+        cluster.await(
+                Harness.LIMIT,
+                () -> "the new topic's records after " + offsets("twin"),
+                () -> String.join("", offsets("twin")).matches("01.*012"));
     }
 
     private static LocalProcess member() {

@@ -16,6 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -102,6 +104,14 @@ class KafkaPoller extends Poller {
             throw new KafkaException(
                     "Its address does not resolve, or its client properties are invalid.", invalid);
         }
+    }
+
+    /** Call this after {@link #connect}, which has checked the broker's ports and properties. */
+    KafkaTopicId connectForId() {
+        final Map<String, Object> settings = new HashMap<>(broker.secrets());
+        settings.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, broker.address());
+        settings.putIfAbsent(AdminClientConfig.CLIENT_ID_CONFIG, "berth-" + mapping.id());
+        return KafkaTopicId.of(Admin.create(settings), mapping.source().topic());
     }
 
     @Override

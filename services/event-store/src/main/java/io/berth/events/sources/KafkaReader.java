@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -24,7 +25,6 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
  * Fills a poller's partitions and commits their offsets. The partitions outlive a connection, so a
@@ -43,6 +43,9 @@ final class KafkaReader implements AutoCloseable {
     /** Kafka forgets an offset some days after its last commit, since the group has no members. */
     private static final long RENEW_MS = 3_600_000;
 
+    /** Precedes the topic's ID in the metadata of a committed offset. */
+    private static final String ID_PREFIX = "berth-topic-id=";
+
     private final KafkaPoller poller;
     private final Mapping mapping;
     private final Map<TopicPartition, KafkaPartition> partitions = new LinkedHashMap<>();
@@ -51,6 +54,11 @@ final class KafkaReader implements AutoCloseable {
     private final Set<TopicPartition> awaited = new HashSet<>();
 
     private Consumer<ByteBuffer, ByteBuffer> consumer;
+    private KafkaTopicId ids;
+
+    /** The ID of the topic to which the partitions' offsets belong, or null before the first. */
+    private String topicId;
+
     private Duration timeout = FIRST_TIMEOUT;
     private long renewAtMs = Poller.nowMs() + RENEW_MS;
 
@@ -72,7 +80,8 @@ final class KafkaReader implements AutoCloseable {
     void connect() {
         if (consumer == null) {
             consumer = poller.connect();
-            findPartitions();
+            ids = poller.connectForId();
+            findPartitions(() -> ask(ids::read));
         }
     }
 
@@ -86,7 +95,7 @@ final class KafkaReader implements AutoCloseable {
     }
 
     /** Assigns any new partitions, and returns all that have a leader. */
-    private Set<TopicPartition> findPartitions() {
+    private Set<TopicPartition> findPartitions(final Supplier<String> presentId) {
         final String topic = mapping.source().topic();
         final Set<TopicPartition> all = new HashSet<>();
         final Set<TopicPartition> led = new HashSet<>();
@@ -98,29 +107,35 @@ final class KafkaReader implements AutoCloseable {
             }
         }
         if (all.isEmpty()) {
-            throw new UnknownTopicOrPartitionException("The topic " + topic + " does not exist.");
+            throw KafkaTopicId.missing(topic);
         }
-        if (!all.equals(consumer.assignment())) {
-            assign(all);
+        final String present = presentId.get();
+        if (!present.equals(topicId) || !all.equals(consumer.assignment())) {
+            assign(all, present);
         }
         return led;
     }
 
-    private void assign(final Set<TopicPartition> all) {
+    private void assign(final Set<TopicPartition> all, final String presentId) {
         consumer.assign(all);
         final Map<TopicPartition, OffsetAndMetadata> stored =
                 new HashMap<>(ask(limit -> consumer.committed(all, limit)));
         stored.values().removeIf(Objects::isNull);
+        // Kafka deletes offsets with their topic, but a poller that missed that commits them again.
+        final boolean hadOthers = stored.values().removeIf(offset -> isOfOther(offset, presentId));
+        final boolean isRecreated = topicId != null && !topicId.equals(presentId);
         // A partition has an offset before its first batch runs, and loses it if its topic is
         // deleted.
         for (final KafkaPartition partition : List.copyOf(partitions())) {
-            if (!stored.containsKey(partition.id)) {
+            if (isRecreated || !stored.containsKey(partition.id)) {
                 poller.awaitBatch(partition);
                 partitions.remove(partition.id).clear();
             }
         }
         final Map<TopicPartition, Long> starts =
-                stored.isEmpty() ? startOfNewGroup(all) : new HashMap<>();
+                stored.isEmpty() && !hadOthers && !isRecreated
+                        ? startOfNewGroup(all)
+                        : new HashMap<>();
         stored.forEach((id, offset) -> starts.put(id, offset.offset()));
         for (final TopicPartition id : all) {
             final long start = starts.getOrDefault(id, KafkaPartition.NO_OFFSET);
@@ -128,6 +143,13 @@ final class KafkaReader implements AutoCloseable {
                     partitions.computeIfAbsent(
                             id, added -> new KafkaPartition(id, start, mapping, poller.heldBytes)));
         }
+        topicId = presentId;
+    }
+
+    /** An offset without an ID comes from an operator or an earlier release, and is believed. */
+    private static boolean isOfOther(final OffsetAndMetadata offset, final String topicId) {
+        return offset.metadata().startsWith(ID_PREFIX)
+                && !offset.metadata().equals(ID_PREFIX + topicId);
     }
 
     private void seek(final KafkaPartition partition) {
@@ -165,11 +187,17 @@ final class KafkaReader implements AutoCloseable {
     }
 
     /**
-     * Finds new partitions, and returns any failure that the client retries in silence. It may
-     * affect only some partitions, so reading continues.
+     * Finds new partitions and a recreated topic, and returns any failure that the client retries
+     * in silence. It may affect only some partitions, so reading continues.
      */
     Optional<KafkaException> probe() {
-        final Set<TopicPartition> led = findPartitions();
+        final String presentId;
+        try {
+            presentId = ids.read(FIRST_TIMEOUT);
+        } catch (final TimeoutException late) {
+            return Optional.of(late);
+        }
+        final Set<TopicPartition> led = findPartitions(() -> presentId);
         try {
             consumer.endOffsets(led, FIRST_TIMEOUT);
         } catch (final TimeoutException late) {
@@ -257,7 +285,9 @@ final class KafkaReader implements AutoCloseable {
         final Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         for (final KafkaPartition partition : partitions()) {
             if (!partition.isCommitted()) {
-                offsets.put(partition.id, new OffsetAndMetadata(partition.firstUnhandled()));
+                offsets.put(
+                        partition.id,
+                        new OffsetAndMetadata(partition.firstUnhandled(), ID_PREFIX + topicId));
             }
         }
         if (!offsets.isEmpty()) {
@@ -272,10 +302,13 @@ final class KafkaReader implements AutoCloseable {
 
     void disconnect() {
         final Consumer<?, ?> open = consumer;
-        consumer = null;
-        awaited.clear();
-        if (open != null) {
-            open.close(CloseOptions.timeout(Duration.ZERO));
+        try (KafkaTopicId openIds = ids) {
+            consumer = null;
+            ids = null;
+            awaited.clear();
+            if (open != null) {
+                open.close(CloseOptions.timeout(Duration.ZERO));
+            }
         }
     }
 

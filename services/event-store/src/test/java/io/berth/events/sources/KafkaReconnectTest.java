@@ -29,6 +29,7 @@ class KafkaReconnectTest extends PlayedTarget {
 
     private final Map<TopicPartition, OffsetAndMetadata> group = new HashMap<>();
 
+    private String topicId = "first";
     private boolean isBroken;
     private RunResult.Kind result = RunResult.Kind.SUCCESS;
     private Runnable duringCall = () -> {};
@@ -56,6 +57,19 @@ class KafkaReconnectTest extends PlayedTarget {
         pollAndExpect("commit 0", "run", "commit 0", "run");
     }
 
+    @Test
+    void shouldStartAgainIfTheTopicIsAnotherAlthoughItsOffsetsAreThere()
+            throws InterruptedException {
+        duringCall = () -> topicId = "second";
+        pollAndExpect("commit 0", "run", "commit 0", "run", "commit 1");
+    }
+
+    @Test
+    void shouldNotContinueAtTheOffsetsOfAnEarlierTopic() throws InterruptedException {
+        group.put(PARTITION, new OffsetAndMetadata(1, "berth-topic-id=earlier"));
+        pollAndExpect("commit 0", "run", "commit 1");
+    }
+
     private void pollAndExpect(final String... steps) throws InterruptedException {
         poller =
                 new KafkaPoller(
@@ -64,6 +78,11 @@ class KafkaReconnectTest extends PlayedTarget {
                     Connection connect() {
                         isBroken = false;
                         return new Connection();
+                    }
+
+                    @Override
+                    KafkaTopicId connectForId() {
+                        return limit -> topicId;
                     }
                 };
         poller.startAfter(null);

@@ -185,6 +185,11 @@ class PollerTest extends PlayedTarget {
                     MockConsumer<ByteBuffer, ByteBuffer> connect() {
                         return topic;
                     }
+
+                    @Override
+                    KafkaTopicId connectForId() {
+                        return limit -> "id";
+                    }
                 };
         poller.startAfter(null);
     }
