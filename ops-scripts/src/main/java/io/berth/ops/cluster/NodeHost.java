@@ -4,6 +4,7 @@ import io.berth.cluster.EntrySkip;
 import io.berth.cluster.FailedEntry;
 import io.berth.control.EventStoreAddress;
 import io.berth.errors.Errors;
+import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.events.member.EventStoreSettings;
 import io.berth.node.FailedEntryFile;
@@ -78,8 +79,13 @@ public final class NodeHost {
 
     /** Copies the stopped node's log and archive, and returns the report. */
     public Map<String, Object> backup(final Path to) {
-        final Optional<NodeConfiguration> member = member();
+        final Optional<NodeConfiguration> member = memberIfAny();
         final Map<String, Object> report = backupNode(to);
+        if (member.isEmpty() && knowsStore()) {
+            throw new Failure(
+                    "the backup has the node's state, but NO events or schedules, because %s does not exist: back up a host that has an event store member"
+                            .formatted(MemberSettings.fileFor(file)));
+        }
         if (member.isPresent() && hasStore(member.get())) {
             final NodeConfiguration own = member.get();
             EventBackup.add(
@@ -107,7 +113,13 @@ public final class NodeHost {
                             + settings
                             + " does not exist");
         }
-        return Optional.of(settings).filter(Files::exists).map(MemberSettings::load);
+        return memberIfAny();
+    }
+
+    private Optional<NodeConfiguration> memberIfAny() {
+        return Optional.of(MemberSettings.fileFor(file))
+                .filter(Files::exists)
+                .map(MemberSettings::load);
     }
 
     /** Settings alone prove nothing, as 'node init' writes them even if no member is ever run. */
@@ -336,11 +348,7 @@ public final class NodeHost {
 
     private void forgetReplacements() throws IOException {
         final Path ofMember = MemberSettings.fileFor(file);
-        final Optional<NodeConfiguration> member =
-                Optional.of(ofMember)
-                        .filter(Files::exists)
-                        .map(MemberSettings::load)
-                        .filter(HostRoster::exists);
+        final Optional<NodeConfiguration> member = memberIfAny().filter(HostRoster::exists);
         if (member.isPresent()) {
             HostRoster.dissolve(ofMember, member.get());
         }

@@ -228,6 +228,17 @@ class NodeHostTest {
         assertEquals("log 0", logIn(dir.resolve("used")));
     }
 
+    @Test
+    void shouldFailABackupOnAHostThatLacksItsMember() throws IOException {
+        Files.createFile(data(0).resolve(EventStoreAddress.FILE));
+
+        assertHas(
+                assertThrows(Failure.class, () -> host(0).backup(dir.resolve("backup")))
+                        .getMessage(),
+                "NO events",
+                "back up a host that has an event store member");
+    }
+
     private Path addMember(final int node) {
         BERTH.ok("events init --node", settings(node));
         return data(node).resolve("events");
