@@ -7,6 +7,7 @@ import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
@@ -331,16 +332,14 @@ class ReleasedClusterTest {
         }
     }
 
-    /** The image is a program for x86-64. A host that cannot run it checks only its manifest. */
     private static void assertImageIsKept(final LocalCluster cluster) {
         assertFinds(
                 BERTH.ok("functions describe web/image --dir", cluster.directory()),
                 "image digest +sha256:");
-        if (System.getProperty("os.arch").equals("amd64")
-                && Program.isInstalled("bwrap", "busybox")) {
-            try (BerthClient client = BerthClient.connect(cluster.ingress())) {
-                assertEquals("\"from the image\"", call(client, "web/image", "{}"));
-            }
+        assumeTrue(System.getProperty("os.arch").equals("amd64"), "the stored image needs x86-64");
+        Program.requireAll("bwrap", "busybox");
+        try (BerthClient client = BerthClient.connect(cluster.ingress())) {
+            assertEquals("\"from the image\"", call(client, "web/image", "{}"));
         }
     }
 
