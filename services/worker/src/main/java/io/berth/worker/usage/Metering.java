@@ -79,7 +79,7 @@ public final class Metering implements AutoCloseable {
     }
 
     private void run() {
-        final UsageLedger ledger = new UsageLedger(worker, file.read());
+        final UsageLedger ledger = new UsageLedger(worker, file.read(worker));
         // If the worker is killed before its first report, the file still reveals the gap.
         ledger.add(List.of(), System.currentTimeMillis());
         file.write(ledger.outstanding());

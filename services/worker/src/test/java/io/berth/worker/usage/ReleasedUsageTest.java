@@ -17,7 +17,8 @@ class ReleasedUsageTest {
         assertFalse(releases.isEmpty());
         for (final Path release : releases) {
             final List<UsageReport> reports =
-                    new UsageFile(release.resolve("usage.cbor"), warning -> fail(warning)).read();
+                    new UsageFile(release.resolve("usage.cbor"), warning -> fail(warning))
+                            .read("worker-0");
 
             assertEquals(
                     List.of("default/greeter 1"),

@@ -10,10 +10,13 @@ import io.berth.events.Outcome;
 import io.berth.events.usage.Usage;
 import io.berth.events.usage.UsageReport;
 import io.berth.events.usage.UsageReport.End;
+import io.berth.events.usage.UsageRow;
 import io.berth.schemas.payload.RunEnd;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -91,7 +94,7 @@ class UsageLedgerTest {
         }
         final UUID meter = ledger.next().meter();
         file.write(ledger.outstanding());
-        ledger = new UsageLedger("worker-0", file.read());
+        ledger = new UsageLedger("worker-0", file.read("worker-0"));
 
         assertEquals(
                 List.of(meter + " RUNNING " + UsageReport.MAX_TOTALS, meter + " KILLED 1"),
@@ -103,15 +106,26 @@ class UsageLedgerTest {
     }
 
     @Test
-    void shouldWarnOfADamagedFile(@TempDir final Path directory) throws IOException {
+    void shouldKeepADamagedFileAndReportAGap(@TempDir final Path directory) throws IOException {
         final List<String> warnings = new ArrayList<>();
+        final Path path = Files.writeString(directory.resolve("usage"), "damaged");
+        final long hourMs = UsageRow.hourOf(System.currentTimeMillis()) - 3 * HOUR_MS;
+        Files.setLastModifiedTime(path, FileTime.fromMillis(hourMs + 5_000));
+        final UsageFile file = new UsageFile(path, warnings::add);
+
+        ledger = new UsageLedger("worker-0", file.read("worker-0"));
+        file.write(ledger.outstanding());
+        final List<UsageReport> sent = sendAll();
+        file.write(ledger.outstanding());
 
         assertEquals(
-                List.of(),
-                new UsageFile(
-                                Files.writeString(directory.resolve("usage"), "damaged"),
-                                warnings::add)
-                        .read());
+                List.of("worker-0 KILLED " + hourMs),
+                sent.stream()
+                        .map(one -> one.worker() + " " + one.end() + " " + one.hourMs())
+                        .toList());
+        final File[] kept = directory.toFile().listFiles();
+        assertEquals(1, kept.length);
+        assertEquals("damaged", Files.readString(kept[0].toPath()));
         assertEquals(1, warnings.size());
     }
 
@@ -129,7 +143,7 @@ class UsageLedgerTest {
         file.write(ledger.outstanding());
 
         assertEquals(1, warnings.size());
-        assertEquals(written, file.read());
+        assertEquals(written, file.read("worker-0"));
         assertEquals(2, ledger.next().totals().get(0).usage().requests());
     }
 
