@@ -25,7 +25,7 @@ public interface PlacementObserver {
     default void evicted(final int sandbox) {}
 
     /** Called when a worker has died or left. */
-    default void workerLost() {}
+    default void workerLost(final int worker) {}
 
     default void arrived(final int invocation) {}
 

@@ -497,7 +497,7 @@ public final class WorkerSessions {
      */
     private void bury(final int worker, final boolean isReleasedAtOnce) {
         if (workers.get(worker, WorkerTable.STATE) != DEAD) {
-            core.observer.workerLost();
+            core.observer.workerLost(worker);
         }
         if (workers.get(worker, WorkerTable.STATE) == ACTIVE) {
             deactivate(worker, DEAD);

@@ -34,7 +34,14 @@ public final class ClusterLogsRoute implements ControlRoute {
     @Override
     public void serve(final ControlRequest request) throws IOException {
         final LogQuery query = ControlJson.read(request.body(), LogQuery.class);
-        answer(request, query.tenant(), query.function(), gatherer -> gatherer.gather(query));
+        answer(
+                request,
+                query.tenant(),
+                query.function(),
+                gatherer ->
+                        gatherer.gather(
+                                query,
+                                service.look(journal -> journal.directory().formerWorkers())));
     }
 
     /** The route of {@link LogScan#PATH}. */

@@ -1,6 +1,7 @@
 package io.berth.node.control;
 
 import io.berth.cluster.WorkerContact;
+import io.berth.logs.LogLine;
 import io.berth.logs.LogPage;
 import io.berth.logs.LogQuery;
 import io.berth.logs.LogScan;
@@ -27,7 +28,9 @@ final class LogGatherer {
         this.workers = workers;
     }
 
-    LogPage gather(final LogQuery query) throws IOException, InterruptedException {
+    /** {@code former} has the time at which each worker that is gone died or left. */
+    LogPage gather(final LogQuery query, final Map<String, Long> former)
+            throws IOException, InterruptedException {
         final NewestLines lines = new NewestLines(query.lines());
         final Map<String, Long> cursor = new TreeMap<>(query.cursor());
         final WorkerPoll<WorkerLogQuery.Answer> poll =
@@ -45,7 +48,20 @@ final class LogGatherer {
                         });
         final Map<String, String> unanswered =
                 poll.ask(workers, worker -> forWorker(query, worker));
-        return new LogPage(lines.lines(), lines.isCut(), cursor, unanswered, true);
+        final List<LogLine> found = lines.lines();
+        final long startMs =
+                lines.isCut() && !found.isEmpty() ? found.get(0).timeMs() : query.afterMs();
+        final Map<String, Long> gone = new TreeMap<>();
+        former.forEach(
+                (worker, leftMs) -> {
+                    if (leftMs > Math.max(startMs, cursor.getOrDefault(worker, 0L))) {
+                        gone.put(worker, leftMs);
+                    } else if (leftMs > query.afterMs()) {
+                        // Its lines are older than this page, so no later page lacks them.
+                        cursor.merge(worker, leftMs, Math::max);
+                    }
+                });
+        return new LogPage(found, lines.isCut(), cursor, unanswered, true, gone);
     }
 
     private WorkerLogQuery forWorker(final LogQuery query, final String worker) {

@@ -368,7 +368,8 @@ public final class CallJournal {
 
     private final class Recorder implements PlacementObserver {
         @Override
-        public void workerLost() {
+        public void workerLost(final int worker) {
+            directory.onWorkerLost(worker);
             workerLostNs = state.nowNs();
         }
 

@@ -13,15 +13,23 @@ import io.berth.placement.state.TenantTable;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.WorkerState;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** Copies worker and function data out of the state for the node. Use only between log entries. */
 public final class ClusterDirectory {
+    private static final int MAX_DEPARTURES = 1_024;
+
     private final LogEntries entries;
     private final PlacementState state;
     private final Leases leases;
     private final FunctionService functionService;
     private final ProvisionedConcurrency provisioned;
+
+    /** When workers died or left, oldest first. This is not replicated state. */
+    private final Map<String, Long> departures = new LinkedHashMap<>();
 
     /** A worker's sandboxes, and how many of them are busy. */
     public record Holdings(boolean isDrained, int sandboxes, int busy) {}
@@ -76,6 +84,27 @@ public final class ClusterDirectory {
             }
         }
         return workers;
+    }
+
+    void onWorkerLost(final int worker) {
+        if (state.workers.get(worker, WorkerTable.MEMORY_MB) > 0) {
+            final String name = state.workers.get(worker, WorkerTable.NAME);
+            departures.remove(name);
+            departures.put(name, TimeUnit.NANOSECONDS.toMillis(timestampNs()));
+            if (departures.size() > MAX_DEPARTURES) {
+                departures.remove(departures.keySet().iterator().next());
+            }
+        }
+    }
+
+    /**
+     * Returns the workers that ran code and that the state no longer has, with the time at which
+     * each died or left, in milliseconds since 1970. A snapshot does not hold them.
+     */
+    public Map<String, Long> formerWorkers() {
+        final Map<String, Long> former = new LinkedHashMap<>(departures);
+        workers().forEach(worker -> former.remove(worker.name()));
+        return former;
     }
 
     /** Returns what the worker with this name still holds, or null if it is unknown or dead. */

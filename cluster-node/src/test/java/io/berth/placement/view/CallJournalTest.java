@@ -212,4 +212,15 @@ class CallJournalTest {
         assertNull(empty.ofFunction("", ""));
         assertEquals(List.of(), empty.overview().workers());
     }
+
+    @Test
+    void shouldNameAForgottenWorkerUntilItReturns() {
+        assertEquals(Map.of(), journal.directory().formerWorkers());
+        cell.pass(60_000);
+
+        assertEquals(List.of(), journal.directory().workers());
+        assertEquals(List.of("w1"), List.copyOf(journal.directory().formerWorkers().keySet()));
+        cell.worker("w1", 2, 128);
+        assertEquals(Map.of(), journal.directory().formerWorkers());
+    }
 }

@@ -175,7 +175,15 @@ public final class LogsCommand extends ReportingCommand {
         }
         printer.print(page);
         writeJson(
-                Map.of("lines", page.lines(), "cut", page.cut(), "unanswered", page.unanswered()));
+                Map.of(
+                        "lines",
+                        page.lines(),
+                        "cut",
+                        page.cut(),
+                        "unanswered",
+                        page.unanswered(),
+                        "gone",
+                        page.gone()));
         if (follow) {
             follow();
         } else if (!page.unanswered().isEmpty()) {

@@ -39,6 +39,7 @@ public final class LogFeed {
         final NewestLines lines =
                 new NewestLines(following.isEmpty() ? pattern.lines() : NewestLines.MOST_LINES);
         final Map<String, String> unanswered = new TreeMap<>();
+        final Map<String, Long> gone = new TreeMap<>();
         final Map<String, LogQuery> advanced = new HashMap<>();
         final LogQuery first = following.isEmpty() ? pattern : pattern.after(Map.of());
         for (final String function : functions) {
@@ -49,6 +50,7 @@ public final class LogFeed {
                         page.filtered() ? page.lines() : query.selection().filter(page.lines()),
                         page.cut());
                 unanswered.putAll(page.unanswered());
+                gone.putAll(page.gone());
                 advanced.put(function, query.after(page.cursor()));
             } catch (final ControlException refused) {
                 if (!skipsMissing || refused.status() != ControlException.NOT_FOUND) {
@@ -57,6 +59,6 @@ public final class LogFeed {
             }
         }
         following.putAll(advanced);
-        return new LogPage(lines.lines(), lines.isCut(), Map.of(), unanswered, true);
+        return new LogPage(lines.lines(), lines.isCut(), Map.of(), unanswered, true, gone);
     }
 }

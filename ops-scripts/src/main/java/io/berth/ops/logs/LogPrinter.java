@@ -7,6 +7,7 @@ import io.berth.logs.LogText;
 import io.berth.ops.cli.Output;
 import io.berth.text.PlainText;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Set;
 
 /** Prints function logs to standard output, and unresponsive workers to standard error. */
@@ -15,13 +16,14 @@ public final class LogPrinter {
     private final boolean isTextOnly;
     private final LogText shortener = new LogText();
     private Set<String> missing = Set.of();
+    private Set<String> gone = Set.of();
 
     public LogPrinter(final Output output, final boolean isTextOnly) {
         this.output = output;
         this.isTextOnly = isTextOnly;
     }
 
-    /** Prints a page, and warns about each worker that has newly stopped responding. */
+    /** Prints a page, and warns about each worker that has newly stopped responding or left. */
     public void print(final LogPage page) {
         page.lines().forEach(this::print);
         page.unanswered()
@@ -32,6 +34,16 @@ public final class LogPrinter {
                             }
                         });
         missing = page.unanswered().keySet();
+        if (!gone.containsAll(page.gone().keySet())) {
+            remark(
+                    "lines up to %s may be missing, because these workers have left the cluster with their logs: %s"
+                            .formatted(
+                                    ProcessLog.time(
+                                            Instant.ofEpochMilli(
+                                                    Collections.max(page.gone().values()))),
+                                    String.join(", ", page.gone().keySet())));
+        }
+        gone = page.gone().keySet();
     }
 
     /** Prints a message of the command itself to standard error. */

@@ -105,4 +105,22 @@ class LogFeedTest {
                 new LogPage(List.of(), false, Map.of(), Map.of(), false),
                 ControlJson.read(answer, LogPage.class));
     }
+
+    @Test
+    void shouldPassOnTheWorkersThatAreGone() throws IOException {
+        final Map<String, Long> gone = Map.of("w", 7L);
+        final LogFeed feed =
+                new LogFeed(
+                        query -> new LogPage(List.of(), false, Map.of(), Map.of(), true, gone),
+                        new LogQuery("shop", "", "", 0, Map.of(), 10));
+
+        assertEquals(gone, feed.next(List.of("a", "b"), false).gone());
+    }
+
+    @Test
+    void shouldReadAPageOfANodeThatNamesNoWorkersThatAreGone() throws IOException {
+        final String page = "{\"lines\":[],\"cut\":false,\"cursor\":{},\"unanswered\":{}}";
+
+        assertEquals(Map.of(), ControlJson.read(page.getBytes(UTF_8), LogPage.class).gone());
+    }
 }

@@ -31,6 +31,7 @@ final class LogFilter {
             boolean cut,
             Map<String, Long> cursor,
             Map<String, String> unanswered,
+            Map<String, Long> gone,
             int searched) {}
 
     private final LogSelection selection;
@@ -59,6 +60,7 @@ final class LogFilter {
                 page.cut() || first > 0,
                 page.cursor(),
                 page.unanswered(),
+                page.gone(),
                 page.lines().size());
     }
 }

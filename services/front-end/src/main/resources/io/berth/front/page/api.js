@@ -25,7 +25,7 @@
  * @typedef {{function: string, call: string, text: string, level: string,
  *   cursor: Record<string, number>}} LogQuery
  * @typedef {{lines: LogLine[], cut: boolean, searched: number, cursor: Record<string, number>,
- *   unanswered: Record<string, string>}} LogPage
+ *   unanswered: Record<string, string>, gone: Record<string, number>}} LogPage
  * @typedef {{hasStore: boolean, isCut: boolean, queues: EventQueue[]}} Events
  * @typedef {{name: string, isPaused: boolean, waiting: number, running: number, failed: number,
  *   overdueMs: number}} EventQueue

@@ -152,11 +152,14 @@ function show(pages, failures, asked) {
   log.scrollTop = log.scrollHeight;
   const absence = isSearch || asked?.call ? "No lines match." : "No logs yet.";
   log.dataset.empty = failures.length > 0 ? "" : absence;
+  const gone = [...new Set(pages.flatMap((page) => Object.keys(page.gone)))];
   const notes = [
     ...failures,
     ...pages
       .flatMap((page) => Object.entries(page.unanswered))
       .map(([worker, reason]) => `Worker ${worker} did not respond: ${reason}`),
+    gone.length > 0 &&
+      `Lines may be missing, because these workers have left the cluster with their logs: ${gone.join(", ")}`,
     cutNote,
     !chosen.value &&
       functions.length > MOST_FUNCTIONS &&
