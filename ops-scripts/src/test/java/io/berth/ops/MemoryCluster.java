@@ -75,6 +75,7 @@ final class MemoryCluster implements AutoCloseable {
     volatile Runnable step = () -> {};
 
     volatile boolean hasEventStore = true;
+    volatile boolean isEventStoreDown;
 
     final MemoryBalancer balancer;
     final ImageImports imports;
@@ -200,6 +201,9 @@ final class MemoryCluster implements AutoCloseable {
     }
 
     private void serve(final Operation operation, final ControlRequest request) throws IOException {
+        if (isEventStoreDown) {
+            throw new ControlException(ControlException.BUSY, "it knows of no leader");
+        }
         try {
             step.run();
             final Object response = events.serve(operation, request);

@@ -337,4 +337,16 @@ class SafeDeploymentsTest {
                         .path("FunctionVersion")
                         .asText());
     }
+
+    @Test
+    void shouldDeleteAFunctionWithoutItsEventConfigurationOnlyByForce() throws IOException {
+        cluster.create("f", MemoryCluster.writeCode(dir), "").ok();
+        cluster.isEventStoreDown = true;
+
+        assertSays(500, "berth functions delete --force", cluster.api("DELETE", "f", ""));
+        assertSays(1, "f is not deleted", cluster.berth("functions delete f"));
+        cluster.shown("f").ok();
+        assertSays(0, "--reset", cluster.berth("functions delete f --force"));
+        assertEquals(404, cluster.shown("f").status());
+    }
 }

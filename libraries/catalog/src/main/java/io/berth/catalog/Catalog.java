@@ -320,8 +320,18 @@ public final class Catalog {
 
     /**
      * Deletes a function, version or alias with its event settings. Only the function must exist.
+     * It refuses a function or alias while the event store is down.
      */
     public void delete(final FunctionName name) {
+        // A version's number is not used again while its function exists.
+        if (name.qualifier() == null || !name.qualifier().matches("\\d+")) {
+            events.requireRemovable(name);
+        }
+        deleteRegardless(name);
+    }
+
+    /** Like {@link #delete}, but only warns if the event settings remain. */
+    public void deleteRegardless(final FunctionName name) {
         if (name.qualifier() == null) {
             require(
                     name,

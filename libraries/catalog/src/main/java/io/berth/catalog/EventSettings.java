@@ -114,6 +114,21 @@ public final class EventSettings {
                 .ifPresent(why -> warn(name, "its dead-letter queue is not confirmed: " + why));
     }
 
+    /** Throws if the store is down, so that {@link #onDeleted} could not do its work. */
+    void requireRemovable(final FunctionName name) {
+        try {
+            store.configs(name.tenant(), name.name());
+        } catch (final EventStoreException ex) {
+            // If the key lacks the right, the balancer refuses the deletion itself.
+            if (ex.outcome() == Outcome.UNAVAILABLE || ex.outcome() == Outcome.UNKNOWN) {
+                throw new Failure(
+                        Failure.Kind.UNAVAILABLE,
+                        "%s is not deleted, because the event store does not respond, and a successor with this name would get its destinations: start the store, or use 'berth functions delete --force'"
+                                .formatted(name.inCluster()));
+            }
+        }
+    }
+
     /**
      * Removes the settings that a new function or alias of this name would inherit. It never
      * throws.

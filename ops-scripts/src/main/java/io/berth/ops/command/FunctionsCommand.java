@@ -489,6 +489,12 @@ public final class FunctionsCommand {
     static final class DeleteCommand extends WritingCommand {
         @Mixin private FunctionOptions function;
 
+        @Option(
+                names = "--force",
+                description =
+                        "Delete it even while the event store is down, which leaves its event configuration to a successor with this name.")
+        private boolean force;
+
         @Mixin private ConnectOptions connection;
 
         @Override
@@ -497,7 +503,12 @@ public final class FunctionsCommand {
             nameCell(connection.name());
             try (AdminSession cell = connection.connect()) {
                 function.resolve(cell);
-                cell.catalog(output::warn).delete(cell.nameOf(function.tenant(), function.name()));
+                final FunctionName name = cell.nameOf(function.tenant(), function.name());
+                if (force) {
+                    cell.catalog(output::warn).deleteRegardless(name);
+                } else {
+                    cell.catalog(output::warn).delete(name);
+                }
                 out.println("function " + function.title() + " is deleted");
                 DanglingRoutes.warn(cell.sites(), function.tenant(), function.name(), output);
             }

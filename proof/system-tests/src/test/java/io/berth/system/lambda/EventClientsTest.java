@@ -1,9 +1,7 @@
 package io.berth.system.lambda;
 
 import static io.berth.system.TestCluster.oneNode;
-import static io.berth.system.TestCluster.read;
 import static io.berth.testing.Texts.assertHas;
-import static io.berth.testing.Texts.assertLacks;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -257,16 +255,12 @@ class EventClientsTest {
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void shouldDeleteAFunctionWithoutWaitingForAStoreThatIsDown() {
+    void shouldDeleteAFunctionOnlyByForceWhileTheStoreIsDown() {
         cluster.local().eventMembers().get(0).stop(Harness.LIMIT);
-        final long beganNs = System.nanoTime();
-        sdk.deleteFunction(function -> function.functionName("source"));
-        assertTrue(Harness.msSince(beganNs) < 10_000, "it waited for the store's timeout");
 
-        // The front end warns when it gives up on the store, which must be after its response.
-        final Path log = cluster.frontEnd(0).logFile();
-        final String warning = "default/source: if it had an event configuration";
-        assertLacks(read(log), warning);
-        cluster.await("the warning", () -> read(log).contains(warning));
+        cluster.berth().expect(1, "functions delete source").has("source is not deleted");
+        cluster.berth()
+                .expect(0, "functions delete source --force")
+                .has("default/source: if it had an event configuration");
     }
 }
