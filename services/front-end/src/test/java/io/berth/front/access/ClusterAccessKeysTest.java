@@ -1,14 +1,17 @@
 package io.berth.front.access;
 
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.protocol.LeaderContact;
 import io.berth.control.front.SharedAccess;
 import io.berth.control.front.SharedKey;
+import io.berth.errors.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,6 +114,24 @@ class ClusterAccessKeysTest {
         keys.replace(new SharedAccess(List.of(), Map.of("F", "shop"), Map.of()));
         assertNull(keys.find("F"));
         assertFalse(keys.isInDoubt("F"));
+    }
+
+    @Test
+    void shouldStillDenyARevokedKeyOfTheFileAfterARestartWithoutALeader() throws IOException {
+        keys.replace(new SharedAccess(List.of(), Map.of("F", "shop"), Map.of()));
+        createKeys();
+        assertNull(keys.find("F"));
+    }
+
+    @Test
+    void shouldNotConfirmARevocationThatItCannotStore() throws IOException {
+        Files.createDirectories(dir.resolve("keys.revoked/occupied"));
+        final SharedAccess access = new SharedAccess(List.of(), Map.of("F", "shop"), Map.of());
+
+        assertHas(
+                assertThrows(Failure.class, () -> keys.replace(access)).getMessage(),
+                "delete the revoked keys F from");
+        assertNull(keys.find("F"));
     }
 
     @Test
