@@ -20,8 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The users of this machine whom a local cluster serves. Every user can reach a loopback port, so a
- * process asks the kernel who owns the other end of each new connection or stream. Thread-safe.
+ * The users of this machine whom a local cluster, or a front end without access keys, serves. Every
+ * user can reach a loopback port, so a process asks the kernel who owns the other end of each new
+ * connection or stream. Thread-safe.
  */
 public final class LocalUsers {
     /**
@@ -67,6 +68,11 @@ public final class LocalUsers {
         this.tables = tables;
         this.admitted = admitted;
         this.isOwnerOnly = isOwnerOnly;
+    }
+
+    /** Returns whether {@link #parse} can read this text. */
+    public static boolean isValid(final String others) {
+        return others.matches(ALL + "|(\\d{1,10}(,\\d{1,10})*)?");
     }
 
     /** Reads a value of {@link #PROPERTY}. */

@@ -52,7 +52,7 @@ public final class AllowedUsers {
     /** Returns a stored value without its spaces, or throws {@link IllegalArgumentException}. */
     static String checked(final String stored) {
         final String users = stored.strip().replaceAll("\\s*,\\s*", ",");
-        if (!users.matches(LocalUsers.ALL + "|(" + ID + "(," + ID + ")*)?")) {
+        if (!LocalUsers.isValid(users)) {
             throw new IllegalArgumentException(
                     "allowed.users must be all, or user IDs with commas between them");
         }

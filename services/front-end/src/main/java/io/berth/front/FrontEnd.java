@@ -9,7 +9,6 @@ import io.berth.client.warmup.CallWarmUp;
 import io.berth.concurrent.Await;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.config.ConfigurationException;
-import io.berth.config.LocalUsers;
 import io.berth.config.ProcessProperties;
 import io.berth.control.AnyNode;
 import io.berth.control.CertificateRequest;
@@ -180,7 +179,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         routes = routes(nodes, notes);
         server = new HttpServer(routes, gate(), settings.limits(), log, process.loops());
         server.countIn(figures);
-        server.serveOnly(LocalUsers.OF_PROCESS);
+        server.serveOnly(settings.users());
         server.trust(settings.proxies());
         server.forEachLoop(loop -> EpollLoop.offer(cell.calls().dutyCycle(), loop));
         if (settings.isHttps()) {

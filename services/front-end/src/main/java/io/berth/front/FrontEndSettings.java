@@ -6,6 +6,7 @@ import io.berth.client.protocol.ClientSettings;
 import io.berth.client.warmup.WarmUpSettings;
 import io.berth.config.ConfigurationException;
 import io.berth.config.IngressEndpoints;
+import io.berth.config.LocalUsers;
 import io.berth.config.ProcessProperties;
 import io.berth.config.RelaySetting;
 import io.berth.config.ResponsePorts;
@@ -42,6 +43,7 @@ import java.util.stream.Stream;
  * @param accessKeys the file of the callers' access keys, or null for none.
  * @param revokedKeys the keys that are denied here, or null unless the cluster's keys and hosts are
  *     used.
+ * @param users those who are served on loopback.
  * @param calls the options, such as timeouts, that apply to every call.
  * @param drainNs how long open requests may take to finish after SIGTERM.
  * @param drainNoticeNs how long a proxy gets before that to notice that {@code /ready} fails.
@@ -61,6 +63,7 @@ public record FrontEndSettings(
         Path keyFile,
         AccessKeys accessKeys,
         RevokedKeys revokedKeys,
+        LocalUsers users,
         HttpLimits limits,
         InvokeOptions calls,
         long drainNs,
@@ -84,6 +87,7 @@ public record FrontEndSettings(
     public static final String KEY = "berth.front.key";
     public static final String ACCESS = "berth.front.access";
     public static final String ACCESS_KEYS = "berth.front.access.keys";
+    public static final String ALLOWED_USERS = "berth.front.allowed.users";
     public static final String DRAIN = "berth.front.drain";
     public static final String DRAIN_NOTICE = "berth.front.drain.notice";
     public static final String TLS_CERTIFICATE = "berth.front.tls.certificate";
@@ -157,6 +161,7 @@ public record FrontEndSettings(
                         keyFile(properties),
                         accessKeys == null ? null : new AccessKeys(accessKeys),
                         revokedKeys(properties),
+                        users(properties, accessKeys != null || usesClusterAccess(properties)),
                         new HttpLimits(
                                 properties.number(
                                         "berth.front.max.connections",
@@ -246,6 +251,26 @@ public record FrontEndSettings(
                 ? new RevokedKeys(
                         properties.pathOrSibling("berth.front.revoked.keys", RevokedKeys.FILE_NAME))
                 : null;
+    }
+
+    private static LocalUsers users(final ProcessProperties properties, final boolean hasKeys) {
+        final String given = properties.text(ALLOWED_USERS, "");
+        if (given.isEmpty() && (hasKeys || System.getProperty(LocalUsers.PROPERTY) != null)) {
+            return LocalUsers.OF_PROCESS;
+        }
+        final String users = given.replaceAll("\\s*,\\s*", ",");
+        if (!LocalUsers.isValid(users)) {
+            throw ProcessProperties.bad(
+                    ALLOWED_USERS,
+                    given,
+                    "all, or the IDs that 'id -u NAME' prints, separated by commas");
+        }
+        if (!users.equals(LocalUsers.ALL) && !LocalUsers.canBeChecked()) {
+            throw new ConfigurationException(
+                    "only Linux lets a front end keep out the host's other users: set %s, or %s=all"
+                            .formatted(ACCESS_KEYS, ALLOWED_USERS));
+        }
+        return LocalUsers.parse(users);
     }
 
     private static TrustedProxies proxies(final ProcessProperties properties) {

@@ -10,11 +10,14 @@ import io.netty.channel.ChannelOption;
 import io.netty.util.ReferenceCountUtil;
 import java.util.concurrent.TimeUnit;
 
-/** Responds to a user whom a local cluster does not serve, without parsing what that user sends. */
+/** Responds to a user who is not served, without parsing what that user sends. */
 final class StrangerRefusal extends ChannelInboundHandlerAdapter {
     private static final long LINGER_S = 2;
-    private static final String BODY =
-            "{\"Type\":\"User\",\"message\":\"" + LocalUsers.REFUSAL + "\"}\n";
+    private static final String REASON =
+            LocalUsers.OF_PROCESS.isRestricted()
+                    ? LocalUsers.REFUSAL
+                    : "this front end does not serve your user: an operator can add its ID to berth.front.allowed.users";
+    private static final String BODY = "{\"Type\":\"User\",\"message\":\"" + REASON + "\"}\n";
     private static final byte[] RESPONSE =
             String.join(
                             "\r\n",

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.client.InvokeOptions;
 import io.berth.client.warmup.WarmUpSettings;
 import io.berth.config.ConfigurationException;
+import io.berth.config.LocalUsers;
 import io.berth.config.ResponsePorts;
 import io.berth.front.FrontEnd;
 import io.berth.front.FrontEndSettings;
@@ -333,6 +334,7 @@ class TlsTest implements Chunks {
                 null,
                 new AccessKeys(keys),
                 null,
+                LocalUsers.ANY,
                 Served.ROOMY,
                 InvokeOptions.defaults(),
                 0,
