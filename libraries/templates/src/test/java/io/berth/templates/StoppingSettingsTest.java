@@ -24,6 +24,8 @@ class StoppingSettingsTest {
                     Tiemout: 5 | Fn.Tiemout
                     CodeSigningConfigArn: a | Fn.CodeSigningConfigArn
                     KmsKeyArn: a | Fn.KmsKeyArn
+                    Policies: [{Statement: [{Effect: Deny, Action: '*'}]}] | Fn.Policies
+                    Policies: [{Statement: [{Effect: Allow, Action: '*'}]}] | ``
                     FileSystemConfigs: [{Arn: a}] | Fn.FileSystemConfigs
                     DeadLetterQueue: {Type: SNS, TargetArn: 'arn:aws:sns:us-east-1:1:t'} | Fn.DeadLetterQueue (SNS)
                     EventInvokeConfig: {DestinationConfig: {OnFailure: {Type: SNS}}} | Fn.EventInvokeConfig.DestinationConfig.OnFailure (SNS)
@@ -71,6 +73,10 @@ class StoppingSettingsTest {
                     SQS::Queue | Properties: {KmsMasterKeyId: k} | It.KmsMasterKeyId
                     SQS::Queue | Properties: {SqsManagedSseEnabled: false}, DeletionPolicy: Retain | ``
                     Logs::LogGroup | Properties: {DataProtectionPolicy: {Name: a}} | It (AWS::Logs::LogGroup)
+                    SQS::QueuePolicy | Properties: {PolicyDocument: {Statement: [{Effect: Deny}]}} | It (AWS::SQS::QueuePolicy)
+                    SQS::QueuePolicy | Properties: {PolicyDocument: {Statement: [{Effect: Allow}]}} | ``
+                    IAM::Policy | Properties: {PolicyDocument: {Statement: {Effect: Deny}}} | It (AWS::IAM::Policy)
+                    IAM::Policy | Properties: {PolicyDocument: {Statement: {Effect: Allow}}} | ``
                     DynamoDB::Table | DeletionPolicy: Retain | ``
                     """)
     void shouldStopAtASettingOfAnotherResource(

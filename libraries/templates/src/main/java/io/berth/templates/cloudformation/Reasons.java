@@ -1,5 +1,6 @@
 package io.berth.templates.cloudformation;
 
+import io.berth.templates.document.Denials;
 import io.berth.templates.document.UnknownKeys;
 import io.berth.text.Spelling;
 import java.util.HashMap;
@@ -235,6 +236,7 @@ final class Reasons {
 
         put(PROPERTIES, BROKER_ENCRYPTS, true, "KmsDataKeyReusePeriodSeconds SqsManagedSseEnabled");
 
+        guard(Denials.PATTERN.pattern(), Denials.REASON, "Policies");
         guard("", "functions cannot mount EFS", "FileSystemConfigs");
         guard("", "a site has one stage, which gets all requests", "CanarySetting");
         guard(

@@ -2,6 +2,7 @@ package io.berth.templates.cloudformation;
 
 import io.berth.templates.MissingValue;
 import io.berth.templates.Omission;
+import io.berth.templates.document.Denials;
 import io.berth.templates.document.Node;
 import java.util.List;
 import java.util.Set;
@@ -92,6 +93,9 @@ public final class Resource {
         if (type.equals("AWS::Logs::LogGroup")
                 && written.get("Properties").has("DataProtectionPolicy")) {
             entry.refuse("Berth does not mask data in logs");
+        }
+        if (type.matches("AWS::(IAM::.*|SQS::QueuePolicy)") && Denials.occurIn(written)) {
+            entry.refuse(Denials.REASON);
         }
         if (!isClaimed) {
             final Reasons.Reason reason = Reasons.ofType(type);

@@ -1,5 +1,6 @@
 package io.berth.templates.serverless;
 
+import io.berth.templates.document.Denials;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -81,6 +82,8 @@ final class UnusedKeys {
     static void report(final Section section, final String key) {
         if (key.equals("disableLogs") && Nodes.isOn(section.get(key))) {
             section.refuse(key, "workers keep the logs of every function");
+        } else if (key.startsWith("iam") && Denials.occurIn(section.get(key))) {
+            section.refuse(key, Denials.REASON);
         } else if (HARMLESS.containsKey(key)) {
             section.note(key, HARMLESS.get(key));
         } else if (key.matches("apiKeys|apiKeySourceType|usagePlan")) {

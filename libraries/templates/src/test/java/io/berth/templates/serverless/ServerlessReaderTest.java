@@ -128,6 +128,7 @@ class ServerlessReaderTest {
             textBlock =
                     """
                     `` | kmsKeyArn: k | functions.f.kmsKeyArn
+                    `` | iamRoleStatements: [{Effect: Deny}] | functions.f.iamRoleStatements
                     `` | disableLogs: true | functions.f.disableLogs
                     `` | deploymentSettings: {preTrafficHook: h} | functions.f.deploymentSettings
                     `` | timout: 9 | functions.f.timout
