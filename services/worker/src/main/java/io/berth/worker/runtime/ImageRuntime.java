@@ -23,6 +23,9 @@ final class ImageRuntime {
     private static final String PATH =
             "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
+    /** The function's variable that allows a start without the image's invalid variables. */
+    private static final String OMIT = "BERTH_OMIT_INVALID_VARIABLES";
+
     private final SandboxDraft site;
     private final ImagePaths paths;
     private final ImageConfig config;
@@ -36,12 +39,16 @@ final class ImageRuntime {
     }
 
     /** Adds the variables that the function does not set. A shell cannot pass on other names. */
-    static void addVariables(final SandboxDraft site, final StoredImage image) {
+    static void addVariables(final SandboxDraft site, final StoredImage image) throws NoEntryPoint {
         final Map<String, String> variables = new HashMap<>(Map.of("PATH", PATH));
         for (final String line : image.environment()) {
             final String[] parts = line.split("=", 2);
             if (parts.length == 2 && Manifest.isVariable(parts[0]) && line.indexOf('\0') < 0) {
                 variables.put(parts[0], parts[1]);
+            } else if (parts.length == 2 && !"true".equals(site.environment.get(OMIT))) {
+                throw new NoEntryPoint(
+                        "the image's variable '%.100s' cannot be passed on, because a name must consist of letters, digits and _: rename it, or start without it after 'berth functions set NAME --env %s=true'"
+                                .formatted(parts[0], OMIT));
             } else {
                 site.notes.accept(
                         "warning: the image's variable '%.100s' is left out, because a name must consist of letters, digits and _"

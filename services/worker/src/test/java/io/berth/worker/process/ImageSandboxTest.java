@@ -84,6 +84,19 @@ class ImageSandboxTest extends RealProcesses {
     private Box start(
             final List<ImageLayer> content, final String architecture, final String overrides)
             throws IOException {
+        return start(
+                content,
+                architecture,
+                overrides,
+                Map.of("B", "function", "BERTH_OMIT_INVALID_VARIABLES", "true"));
+    }
+
+    private Box start(
+            final List<ImageLayer> content,
+            final String architecture,
+            final String overrides,
+            final Map<String, String> variables)
+            throws IOException {
         final StoredImage image =
                 new StoredImage(
                         "0".repeat(64),
@@ -104,7 +117,7 @@ class ImageSandboxTest extends RealProcesses {
                         store(image.toBytes()),
                         image.bytes(),
                         "",
-                        Map.of("B", "function"),
+                        variables,
                         Map.of(FunctionSetting.ATTRIBUTE, "{\"ImageConfig\":{" + overrides + "}}"));
         return driver.start(SandboxKind.PROCESS, "shop/" + store(manifest.toBytes()), 1);
     }
@@ -138,6 +151,14 @@ class ImageSandboxTest extends RealProcesses {
     void shouldSayWhyAnImageCannotStart(final String overrides, final String reason)
             throws IOException {
         assertHas(start(RuntimeSettings.ARCHITECTURE, overrides).problem().toString(), reason);
+    }
+
+    @Test
+    void shouldNotStartWithoutAVariableOfTheImage() throws IOException {
+        assertHas(
+                start(layers, RuntimeSettings.ARCHITECTURE, "", Map.of()).problem().text(),
+                "'odd.name' cannot be passed on",
+                "BERTH_OMIT_INVALID_VARIABLES=true");
     }
 
     @Test
