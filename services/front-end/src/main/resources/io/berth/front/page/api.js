@@ -357,7 +357,12 @@ export function replay(ids) {
 export async function invoke(name, payload, tenantId) {
   const response = await send(`2015-03-31/functions/${encodeURIComponent(name)}/invocations`, {
     method: "POST",
-    headers: { "X-Amz-Log-Type": "Tail", ...(tenantId && { "X-Amz-Tenant-Id": tenantId }) },
+    headers: {
+      "X-Amz-Log-Type": "Tail",
+      // A browser may resend a request after a broken connection. With an ID, it still runs once.
+      "amz-sdk-invocation-id": crypto.getRandomValues(new Uint32Array(4)).join("-"),
+      ...(tenantId && { "X-Amz-Tenant-Id": tenantId }),
+    },
     body: payload,
   });
   const tail = atob(response.headers.get("X-Amz-Log-Result") ?? "");
