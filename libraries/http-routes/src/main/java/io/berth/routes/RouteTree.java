@@ -238,4 +238,9 @@ public final class RouteTree {
         }
         return parameters;
     }
+
+    /** Returns whether no route is protected. */
+    public boolean isPublic() {
+        return isPublic;
+    }
 }

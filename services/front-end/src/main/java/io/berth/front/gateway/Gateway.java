@@ -16,18 +16,11 @@ import io.berth.routes.HttpRoute;
 import io.berth.routes.PayloadFormat;
 import io.berth.routes.RequestPath;
 import io.berth.routes.RouteTree;
-import java.util.HashSet;
-import java.util.Locale;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
 
 /** Serves the requests for a site. */
 public final class Gateway {
-    private static final Pattern OVERRIDE =
-            Pattern.compile("(?i)x[-_](?:http[-_]method(?:[-_]override)?|method[-_]override)");
-
     private final HttpCalls calls;
     private final Authorizers authorizers;
     private final JwtAuthorizers tokens;
@@ -91,12 +84,10 @@ public final class Gateway {
                     400,
                     "The path is ambiguous or the method is not in upper case, so the request could also mean another protected route");
         }
-        for (final String method : overridesOf(request)) {
-            if (site.routes().isAmbiguous(method, path, route)) {
-                throw GatewayErrors.of(
-                        400,
-                        "The request overrides its method with that of a protected route: send it with that method");
-            }
+        if (MethodOverrides.reachProtectedRoute(request, site.routes(), path, route)) {
+            throw GatewayErrors.of(
+                    400,
+                    "The request overrides its method with that of a protected route: send it with that method");
         }
         final Caller signer =
                 route.authorizer() instanceof Authorizer.Iam
@@ -131,27 +122,6 @@ public final class Gateway {
             throw GatewayErrors.forbidden();
         }
         return call(request, site, route, context);
-    }
-
-    /** Returns the methods that a framework may use in place of the request's own. */
-    private static Set<String> overridesOf(final Request request) {
-        final Set<String> values = new HashSet<>();
-        request.headers()
-                .iteratorCharSequence()
-                .forEachRemaining(
-                        header -> {
-                            final CharSequence name = header.getKey();
-                            if ("xX".indexOf(name.charAt(0)) >= 0
-                                    && OVERRIDE.matcher(name).matches()) {
-                                final String value =
-                                        header.getValue().toString().toUpperCase(Locale.ROOT);
-                                // Frameworks differ in which of several values they take.
-                                HttpRoute.METHODS.stream()
-                                        .filter(value::contains)
-                                        .forEach(values::add);
-                            }
-                        });
-        return values;
     }
 
     private CompletableFuture<Response> call(

@@ -211,6 +211,28 @@ class AuthorizersTest implements HeaderAuthenticator {
     }
 
     @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    POST /items?_method=DELETE | a=1 | 400
+                    POST /items | a=1&%5Fmethod=delete | 400
+                    POST /items | {"\\u005fmethod": "DELETE"} | 400
+                    POST /items | _method=PUT | 200
+                    POST /items | payment_method=delete | 200
+                    POST /other | _method=DELETE | 200
+                    """)
+    void shouldNotLetAParameterTurnAPublicRequestIntoAProtectedOne(
+            final String line, final String body, final int status) throws IOException {
+        final HttpRoute open = new HttpRoute("ANY", "$default", "f", PayloadFormat.V2);
+        final HttpRoute delete =
+                protectedRoute("DELETE", "/items", PayloadFormat.V2, Authorizer.IAM);
+        front.put("shop", Site.empty("web").withRoutes(List.of(open, delete)));
+        assertEquals(status, statusOf(line, "Accept: */*", body));
+        assertEquals(status == 200 ? List.of("f") : List.of(), called());
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "GET/admin/*,GET /admin/,403",
         "GET/admin,GET /admin/,403",
@@ -276,12 +298,17 @@ class AuthorizersTest implements HeaderAuthenticator {
         assertEquals(403, statusOf("GET /a", "Authorization: a,b"));
     }
 
-    /** Reads until the connection closes, because a response to HEAD has a length but no body. */
     private int statusOf(final String line, final String header) throws IOException {
+        return statusOf(line, header, "");
+    }
+
+    /** Reads until the connection closes, because a response to HEAD has a length but no body. */
+    private int statusOf(final String line, final String header, final String body)
+            throws IOException {
         try (Peer peer = front.served.connect()) {
             peer.send(
                     Peer.request(
-                            line, "", "Host: web.shop.localhost", "Connection: close", header));
+                            line, body, "Host: web.shop.localhost", "Connection: close", header));
             return Integer.parseInt(peer.rest().split(" ")[1]);
         }
     }
