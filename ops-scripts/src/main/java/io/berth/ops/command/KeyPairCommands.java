@@ -4,6 +4,7 @@ import io.berth.catalog.TenantDocuments;
 import io.berth.client.AdminClient;
 import io.berth.client.AdminKeys;
 import io.berth.client.transport.KeyFinder;
+import io.berth.config.IngressEndpoints;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
@@ -15,8 +16,10 @@ import io.berth.ops.cli.ExpiryConverter;
 import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.local.LocalFrontEnds;
 import io.berth.ops.output.TextTable;
+import io.berth.registry.access.FrontEndState;
 import io.berth.registry.keys.KeyExpiries;
 import io.berth.schemas.protocol.KeyRole;
+import io.berth.tls.ClusterTls;
 import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
 import io.berth.wire.Identity;
@@ -32,6 +35,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
@@ -184,6 +188,11 @@ final class KeyPairCommands {
         /** Returns the message to print after the change. */
         abstract String outcome();
 
+        /** Returns what the change will not achieve by itself. */
+        Optional<Failure> unfinished(final AdminSession cell, final AccessList before) {
+            return Optional.empty();
+        }
+
         @Override
         final void check() {
             given(this::order);
@@ -201,14 +210,27 @@ final class KeyPairCommands {
                 given(() -> order().applyTo(list));
                 setExpiry(cell, name, PublicKey.parse(order().key()), expires());
             }
+            // The change disconnects the holder, so the workers' states must be read before it.
+            final Optional<Failure> unfinished = unfinished(cell, list);
             cell.changeKeys(order());
             out.println(outcome() + (expires() == null ? "" : "; the key expires at " + expires()));
             if (!isRequired) {
                 out.println(
                         "the cluster still accepts sessions without a key: 'berth keys require' stops that");
             }
-            return Map.of(
-                    "name", name, "change", word(order().change()), "keysRequired", isRequired);
+            final Map<String, ?> report =
+                    Map.of(
+                            "name",
+                            name,
+                            "change",
+                            word(order().change()),
+                            "keysRequired",
+                            isRequired);
+            if (unfinished.isPresent()) {
+                writeJson(report);
+                throw unfinished.get();
+            }
+            return report;
         }
     }
 
@@ -320,13 +342,39 @@ final class KeyPairCommands {
     @Command(
             name = "withdraw",
             description =
-                    "Revokes a holder's keys permanently, and closes its sessions, open calls and bookings.")
+                    "Revokes a holder's keys permanently, and closes its sessions, open calls and bookings. It then fails if the holder may still serve.")
     static final class WithdrawCommand extends HolderCommand {
         @Option(
                 names = "--replaced",
                 description =
                         "Revoke only the keys that 'berth keys rotate' has replaced; the new key keeps working.")
         private boolean replaced;
+
+        @Option(
+                names = "--keep-certificates",
+                description =
+                        "Succeed although a front end's certificates stay valid, because its disk is erased.")
+        private boolean keepsCertificates;
+
+        @Override
+        Optional<Failure> unfinished(final AdminSession cell, final AccessList before) {
+            final Grant grant = before.current(name);
+            if (replaced
+                    || grant == null
+                    || grant.role() != KeyRole.WORKER && !FrontEndState.isFrontEnd(grant)) {
+                return Optional.empty();
+            }
+            // A local cluster's processes share one disk with its CA.
+            final boolean hasCertificates =
+                    !keepsCertificates
+                            && !connection.isLocal()
+                            && ClusterTls.of(
+                                            IngressEndpoints.addresses(
+                                                    connection.handle().ingress()))
+                                    .authorityFile()
+                                    .isPresent();
+            return Withdrawal.failureOf(grant, hasCertificates, cell.listWorkers());
+        }
 
         @Override
         KeyOrder order() {
