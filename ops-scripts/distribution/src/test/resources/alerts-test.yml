@@ -25,6 +25,16 @@ tests:
             exp_annotations: {summary: "a is not responding. Start it, or replace its host."}
   - interval: 1m
     input_series:
+      - {series: 'berth_metrics_withheld{cell="bad", instance="a"}', values: '1+0x60'}
+      - {series: 'berth_metrics_withheld{cell="good", instance="a"}', values: '0+0x58 1 1'}
+    alert_rule_test:
+      - alertname: BerthMetricsWithheld
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad, instance: a}
+            exp_annotations: {summary: "a omits the metrics of tenants, so their alerts cannot fire. Give its host and Prometheus the same metrics.token."}
+  - interval: 1m
+    input_series:
       - {series: 'berth_node_ready{cell="bad", instance="a"}', values: '0+0x60'}
       - {series: 'berth_node_ready{cell="good", instance="a"}', values: '1+0x58 0 0'}
     alert_rule_test:

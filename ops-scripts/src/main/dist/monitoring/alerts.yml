@@ -14,6 +14,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is not responding. Start it, or replace its host."
+      - alert: BerthMetricsWithheld
+        expr: berth_metrics_withheld == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} omits the metrics of tenants, so their alerts cannot fire. Give its host and Prometheus the same metrics.token."
       - alert: BerthNodeNotReady
         expr: berth_node_ready == 0
         for: 5m

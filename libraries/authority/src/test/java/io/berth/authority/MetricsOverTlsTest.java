@@ -106,7 +106,7 @@ class MetricsOverTlsTest implements Monitored {
         server =
                 MetricsServer.start(
                         new MetricsSettings(
-                                HttpAddress.KEY, new InetSocketAddress("127.0.0.1", 0), mode),
+                                HttpAddress.KEY, new InetSocketAddress("127.0.0.1", 0), mode, null),
                         this,
                         this::issue,
                         log::add,

@@ -38,6 +38,8 @@ public final class MetricsServer implements AutoCloseable {
                     BackgroundThread.daemons("berth-http"));
     private final Monitored process;
     private final boolean requiresTls;
+    private final MetricsToken token;
+    private final boolean isOnLoopback;
     private final AutoCloseable server;
     private final int port;
 
@@ -55,6 +57,8 @@ public final class MetricsServer implements AutoCloseable {
         final InetSocketAddress address =
                 new InetSocketAddress(
                         settings.address().getHostString(), settings.address().getPort());
+        token = settings.token();
+        isOnLoopback = !address.isUnresolved() && address.getAddress().isLoopbackAddress();
         final boolean hasTls = settings.tls() != TlsSettings.Mode.OFF;
         if (!hasTls && !LocalUsers.OF_PROCESS.isRestricted()) {
             final HttpServer plain = HttpServers.bind(address);
@@ -132,7 +136,15 @@ public final class MetricsServer implements AutoCloseable {
 
     private void sendMetrics(final HttpExchange exchange) throws IOException {
         if (!requiresTls || TlsServer.isEncrypted(exchange)) {
-            send(exchange, 200, Samples.CONTENT_TYPE, scrape(process));
+            final boolean namesTenants =
+                    isOnLoopback
+                            || token.isIn(exchange.getRequestHeaders().getFirst("Authorization"));
+            final Samples samples = new Samples(namesTenants);
+            samples.add(
+                    "berth_metrics_withheld",
+                    "1 if the series that name tenants are omitted, because the scrape lacks the bearer token in this host's metrics.token",
+                    namesTenants ? 0 : 1);
+            send(exchange, 200, Samples.CONTENT_TYPE, scrape(process, samples));
         } else if (certificate() == null) {
             say(
                     exchange,
@@ -146,9 +158,15 @@ public final class MetricsServer implements AutoCloseable {
         }
     }
 
-    /** Returns the metrics of a process and its JVM in Prometheus text format. */
+    /**
+     * Returns the metrics of a process and its JVM that name no tenant, in Prometheus text format.
+     */
     public static byte[] scrape(final Monitored process) throws IOException {
-        final Samples samples = new Samples();
+        return scrape(process, new Samples(false));
+    }
+
+    private static byte[] scrape(final Monitored process, final Samples samples)
+            throws IOException {
         process.collect(samples);
         final ProcessHandle.Info info = ProcessHandle.current().info();
         info.totalCpuDuration()

@@ -11,12 +11,14 @@ import java.net.InetSocketAddress;
  * @param key the setting that gives the address.
  * @param address unresolved, or null if the process has no port for metrics.
  * @param tls applies only to {@code /metrics}: probes may always use clear text.
+ * @param token null if there is no port.
  */
-public record MetricsSettings(String key, InetSocketAddress address, TlsSettings.Mode tls) {
+public record MetricsSettings(
+        String key, InetSocketAddress address, TlsSettings.Mode tls, MetricsToken token) {
     public static final String TLS = "berth.metrics.tls";
 
     public static final MetricsSettings OFF =
-            new MetricsSettings(HttpAddress.KEY, null, TlsSettings.Mode.OFF);
+            new MetricsSettings(HttpAddress.KEY, null, TlsSettings.Mode.OFF, null);
 
     /** Reads the settings of a node, an event store member or a worker. */
     public static MetricsSettings read(final ProcessProperties properties) {
@@ -32,7 +34,11 @@ public record MetricsSettings(String key, InetSocketAddress address, TlsSettings
                     "%s=%s needs TLS in the cluster: set %s as docs/operate/encryption.md describes"
                             .formatted(TLS, properties.text(TLS), TlsSettings.KEY));
         }
-        return new MetricsSettings(key, HttpAddress.read(properties, key), tls);
+        return new MetricsSettings(
+                key,
+                HttpAddress.read(properties, key),
+                tls,
+                new MetricsToken(properties.pathOrSibling(MetricsToken.KEY, MetricsToken.FILE)));
     }
 
     public boolean requiresTls() {

@@ -25,7 +25,21 @@ public final class Samples {
     private final Map<String, GaugeSnapshot.Builder> gauges = new HashMap<>();
     private final Map<String, HistogramSnapshot.Builder> histograms = new HashMap<>();
 
-    Samples() {}
+    private final boolean namesTenants;
+
+    /** Unless {@code namesTenants}, every series that has the label {@code tenant} is omitted. */
+    Samples(final boolean namesTenants) {
+        this.namesTenants = namesTenants;
+    }
+
+    private boolean omits(final String[] labels) {
+        for (int i = 0; i < labels.length && !namesTenants; i += 2) {
+            if (labels[i].equals("tenant")) {
+                return true;
+            }
+        }
+        return false;
+    }
 
     /**
      * Adds a counter if the name ends in {@code _total}, otherwise a gauge.
@@ -34,6 +48,9 @@ public final class Samples {
      */
     public void add(
             final String name, final String help, final double value, final String... labels) {
+        if (omits(labels)) {
+            return;
+        }
         if (name.endsWith(TOTAL)) {
             counters.computeIfAbsent(
                             name.substring(0, name.length() - TOTAL.length()),
@@ -73,6 +90,9 @@ public final class Samples {
             final long[] counts,
             final double sum,
             final String... labels) {
+        if (omits(labels)) {
+            return;
+        }
         // Peers report these counts, and an overflowed count must not fail the scrape.
         final long[] sound = Arrays.stream(counts).map(count -> Math.max(0, count)).toArray();
         histograms

@@ -1,5 +1,7 @@
 package io.berth.metrics;
 
+import static io.berth.testing.Texts.assertHas;
+import static io.berth.testing.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -14,22 +16,32 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class MetricsServerTest implements Monitored {
     private volatile String whyNotReady = "an election runs";
     @AutoClose private final MetricsServer server = start(0);
 
+    @TempDir private static Path directory;
+
     private MetricsServer start(final int port) {
+        return start("127.0.0.1", port);
+    }
+
+    private MetricsServer start(final String host, final int port) {
         return MetricsServer.start(
                 new MetricsSettings(
                         HttpAddress.KEY,
-                        new InetSocketAddress("127.0.0.1", port),
-                        TlsSettings.Mode.OFF),
+                        new InetSocketAddress(host, port),
+                        TlsSettings.Mode.OFF,
+                        new MetricsToken(directory.resolve(MetricsToken.FILE))),
                 this,
                 null,
                 line -> {},
@@ -49,6 +61,15 @@ class MetricsServerTest implements Monitored {
     @Override
     public void collect(final Samples samples) {
         samples.add("calls_total", "Calls", 3, "function", "a\"b\\ü");
+        samples.add("runs_total", "Runs", 1, "function", "cart", "tenant", "shop");
+        samples.addHistogram(
+                "run_seconds",
+                "Runs",
+                new double[] {Double.POSITIVE_INFINITY},
+                new long[] {1},
+                1,
+                "tenant",
+                "shop");
         samples.addHistogram(
                 "wait_seconds",
                 "Waits",
@@ -89,6 +110,32 @@ class MetricsServerTest implements Monitored {
                                         "known 7.0")),
                 text);
         assertFalse(text.contains("unknown"), text);
+    }
+
+    @Test
+    void shouldNameTenantsOnTheNetworkOnlyToWhoeverHasTheToken() throws IOException {
+        assertHas(ask("GET", "/metrics"), "shop", "berth_metrics_withheld 0");
+        try (MetricsServer open = start("0.0.0.0", 0)) {
+            assertLacks(scrape(open, "Bearer "), "shop");
+
+            Files.writeString(directory.resolve(MetricsToken.FILE), "\uFEFFopen-sesame \r\n\r\n");
+
+            for (final String header : List.of("Basic open-sesame", "Bearer open", "")) {
+                assertHas(scrape(open, header), "berth_metrics_withheld 1", "calls_total");
+                assertLacks(scrape(open, header), "shop");
+            }
+            assertHas(
+                    scrape(open, "Bearer open-sesame"),
+                    "berth_metrics_withheld 0",
+                    "runs_total{function=\"cart\",tenant=\"shop\"}",
+                    "run_seconds_count{tenant=\"shop\"}");
+        }
+    }
+
+    private static String scrape(final MetricsServer from, final String authorization) {
+        return Http.get("http://127.0.0.1:" + from.port() + "/metrics")
+                .header("Authorization", authorization)
+                .expect(200);
     }
 
     @Test

@@ -72,6 +72,7 @@ public record IsolationSettings(
                         own,
                         Stream.of(
                                 properties.pathOrSibling("berth.master.key", "master.key"),
+                                properties.pathOrSibling("berth.metrics.token", "metrics.token"),
                                 RelaySetting.read(properties)))
                 .filter(Objects::nonNull)
                 .toList();

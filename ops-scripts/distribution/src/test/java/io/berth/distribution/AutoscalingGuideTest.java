@@ -161,7 +161,7 @@ class AutoscalingGuideTest {
 
     private void awaitCalls(final int count) {
         server.await(
-                "curl -s 10.0.0.1:20111/metrics",
+                "curl -s -H \"Authorization: Bearer $(cat /etc/berth/metrics.token)\" 10.0.0.1:20111/metrics",
                 "berth_function_in_flight\\{function=\"far\".*} " + count + ".0");
     }
 
@@ -171,6 +171,12 @@ class AutoscalingGuideTest {
         machine.run("ls /var/lib/berth/front-end/cluster-certificates/*");
         startCall("endless", 500);
         awaitCalls(1);
+        server.run(1, "curl -s 10.0.0.1:20111/metrics 10.0.0.2:20210/metrics | grep tenant=");
+        assertFinds(
+                server.run(
+                        "curl -s -H \"Authorization: Bearer $(cat /etc/berth/metrics.token)\" 10.0.0.2:20210/metrics"),
+                "berth_metrics_withheld 0");
+        assertEquals("600 berth\n", machine.run("stat -c '%a %U' /etc/berth/metrics.token"));
         startCall("brief", 8);
         awaitCalls(2);
 

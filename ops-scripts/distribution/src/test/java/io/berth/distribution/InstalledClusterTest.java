@@ -156,6 +156,7 @@ class InstalledClusterTest {
                         .replaceFirst("\\[.*:20210]", "[" + worker + "]");
         assertLacks(own, "10.0.");
         Files.writeString(settings, own);
+        Files.writeString(files.resolve("berth-metrics.token"), "not needed on loopback");
         host.start(
                 "prometheus.log",
                 "prometheus",

@@ -7,6 +7,7 @@ import io.berth.authority.MasterKeyFile;
 import io.berth.client.transport.KeyFinder;
 import io.berth.config.ProcessProperties;
 import io.berth.front.FrontEndSettings;
+import io.berth.metrics.MetricsToken;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.Membership;
 import io.berth.node.member.NodeAccess;
@@ -41,6 +42,8 @@ import java.util.stream.Stream;
 final class HostFiles {
     static final String AUTHORITY = "ca.crt";
 
+    private static final MetricsToken METRICS_TOKEN =
+            new MetricsToken(ServiceUser.SETTINGS.resolve(MetricsToken.FILE));
     private static final Path MOVED_FROM = ServiceUser.SETTINGS.resolve("moved-from");
 
     private HostFiles() {}
@@ -212,6 +215,20 @@ final class HostFiles {
         // A copy by hand has the mode that the umask gave it.
         PrivateFiles.closeToGroupAndOthers(file);
         SetUpCommand.serviceUser(output).give(file);
+    }
+
+    static void ensureMetricsToken(final Output output) throws IOException {
+        if (METRICS_TOKEN.read().isEmpty()) {
+            writeMetricsToken(MetricsToken.generate(), output);
+        }
+    }
+
+    /** Writes the cluster's token, if it has one, for this host's services. */
+    static void writeMetricsToken(final String token, final Output output) throws IOException {
+        if (!token.isEmpty()) {
+            METRICS_TOKEN.write(token);
+            SetUpCommand.serviceUser(output).give(METRICS_TOKEN.file());
+        }
     }
 
     static String adviceOn(final Path masterKey) {

@@ -111,6 +111,7 @@ public final class InitHostCommand extends HostCommand {
         }
         final LinkSettings chosen = links(others, fingerprint);
         HostFiles.writeMasterKey(HostFiles.masterKey(), master, output);
+        HostFiles.ensureMetricsToken(output);
         final String former = leaveFormerAddress(nodes, roles);
         final HostSetup setup =
                 prepare(

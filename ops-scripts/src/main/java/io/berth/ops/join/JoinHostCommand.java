@@ -109,6 +109,9 @@ public final class JoinHostCommand extends HostCommand {
                     HostFiles.masterKey(), MasterKey.parse(cluster.masterKey()), output);
             fetchBackup(cluster);
         }
+        if (!HostService.of(roles).isEmpty()) {
+            HostFiles.writeMetricsToken(cluster.metricsToken(), output);
+        }
         if (!cluster.replacement().isEmpty()) {
             NodeMoves.install(HostService.NODE.file(), cluster.replacement());
         }

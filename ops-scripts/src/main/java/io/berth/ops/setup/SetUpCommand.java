@@ -183,7 +183,7 @@ public abstract class SetUpCommand extends WritingCommand {
                             "TCP",
                             httpAddress.replaceAll(".*:|/", ""),
                             "monitoring",
-                            "/metrics, /live, /ready; requires no key"));
+                            "/metrics, /live, /ready; names tenants only for a token"));
         }
         final LinkSettings links = TlsSettings.read(ProcessProperties.load(file())).links();
         PortTable.print(out, all.stream().filter(row -> row.isNeededWith(links)).toList());

@@ -7,6 +7,7 @@ import io.berth.concurrent.Await;
 import io.berth.front.FrontEndSettings;
 import io.berth.metrics.HttpAddress;
 import io.berth.metrics.MetricsSettings;
+import io.berth.metrics.MetricsToken;
 import io.berth.ops.local.HttpProbe;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
@@ -72,6 +73,7 @@ final class MetricsPorts {
         }
         assertFalse(settings.contains("10.0."), settings);
         Files.writeString(directory.resolve("prometheus.yml"), settings);
+        Files.writeString(directory.resolve("berth-metrics.token"), MetricsToken.generate());
         Files.copy(SHIPPED.resolve("alerts.yml"), directory.resolve("alerts.yml"));
         final InetSocketAddress api = new InetSocketAddress("127.0.0.1", new FreePorts().next());
         // Debian's build would otherwise use the host's own settings and data.

@@ -371,7 +371,8 @@ final class Admissions {
                 links.modeName(),
                 links.except().toString(),
                 profile.servesPublic(),
-                restoration.id());
+                restoration.id(),
+                "");
     }
 
     /** Returns the names of their keys, or none if no leader tells. */
@@ -407,7 +408,8 @@ final class Admissions {
                 open.links(),
                 open.exceptions(),
                 open.servesPublic(),
-                open.restore());
+                open.restore(),
+                node.configuration().metrics().token().read());
     }
 
     private static ControlException refusal(final String reason) {

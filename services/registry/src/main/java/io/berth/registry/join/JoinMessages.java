@@ -110,6 +110,7 @@ public final class JoinMessages {
      * @param links the node's value of {@code berth.links}. Release 0.4 sends none.
      * @param exceptions its value of {@code berth.links.except}, which every node needs.
      * @param restore the ID of the restore whose backup a node must get from the first host.
+     * @param metricsToken what a host's services require of a scrape that names tenants.
      */
     public record Admission(
             List<String> nodes,
@@ -122,7 +123,8 @@ public final class JoinMessages {
             @JsonSetter(nulls = Nulls.AS_EMPTY) String links,
             @JsonSetter(nulls = Nulls.AS_EMPTY) String exceptions,
             boolean servesPublic,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) String restore) {
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String restore,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String metricsToken) {
         public LinkSettings linkSettings() {
             return LinkSettings.ofPeer(links, exceptions);
         }
