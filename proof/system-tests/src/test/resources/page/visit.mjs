@@ -83,7 +83,9 @@ async function testsAFunction() {
   await see("#outcome", "Throttled (HTTP 429)");
 
   await choose("talk", "Test");
+  const sent = page.waitForRequest(/\/invocations$/);
   await call("{no json");
+  assert.match((await sent).headers()["amz-sdk-invocation-id"], /^[\d-]+$/);
   await see("#outcome", "HTTP 400");
   await call('{"fail": "on purpose"}');
   await see("#outcome", "Function error");
