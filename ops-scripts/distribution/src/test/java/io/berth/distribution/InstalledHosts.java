@@ -17,7 +17,7 @@ import org.agrona.CloseHelper;
  */
 final class InstalledHosts implements AutoCloseable {
     static final String SET_UP = "export BERTH_WARM_UP_CALLS=0; ";
-    static final String TOKEN = "berth join berth-token-\\S+";
+    static final String TOKEN = "echo berth-token-\\S+ [|] berth join --token-file -";
 
     private final List<TestHost> hosts = new ArrayList<>();
     private String accessKey;

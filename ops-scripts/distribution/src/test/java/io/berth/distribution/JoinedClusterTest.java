@@ -78,14 +78,14 @@ class JoinedClusterTest {
                 .forEach(host -> host.run("berth --version"));
         hosts.forEach(JoinedClusterTest::dropUdp);
         final String printed = setUp(hosts.get(0), step("berth init"), true);
-        final String join = find(printed, "berth join " + TOKEN);
+        final String join = find(printed, InstalledHosts.TOKEN);
         assertFinds(
                 setUp(hosts.get(1), BRIEF_WARM_UP + join, true),
                 "starts when these hosts have joined: 10.0.0.3\n");
         assertFinds(setUp(hosts.get(2), BRIEF_WARM_UP + join + " --separate", true), RAN);
         hosts.get(1).await("cat /var/log/berth-front-end.log", IN_RELAY);
         hosts.get(2).run(1, "grep -r berth.relay.socket /etc/berth");
-        assertFinds(operator.run(find(printed.replace(join, ""), "berth join " + TOKEN)), RAN);
+        assertFinds(operator.run(find(printed.replace(join, ""), InstalledHosts.TOKEN)), RAN);
         // An idle member must learn the new key too.
         operator.await("berth cluster status; true", "event store members: (?!.*down)");
 
@@ -248,7 +248,12 @@ class JoinedClusterTest {
         final String token =
                 find(operator.run(step("berth token create --role node") + PATIENTLY), TOKEN);
         assertFinds(
-                setUp(hosts.get(3), step("berth join --replace").replaceFirst(TOKEN, token), true),
+                setUp(
+                        hosts.get(3),
+                        step("echo berth-token-… | berth join --token-file - --replace")
+                                        .replaceFirst(TOKEN, token)
+                                + " --keep-certificates",
+                        true),
                 RAN);
         operator.await("touch stop; ls", "ended");
 

@@ -28,7 +28,7 @@ class ReinstalledHostTest {
             TestHost.connect(List.of(first, second), second);
             first.install();
             second.install();
-            second.run(find(first.run(INIT), "berth join berth-token-\\S+") + " --roles node");
+            second.run(find(first.run(INIT), InstalledHosts.TOKEN) + " --roles node");
             first.run("kill $(cat /run/berth-*.pid)");
             first.await("pgrep -c -u berth", "^0");
             first.run("rm -r /etc/berth /var/lib/berth /var/log/berth-*.log .config");

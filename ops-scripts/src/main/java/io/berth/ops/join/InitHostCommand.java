@@ -185,15 +185,15 @@ public final class InitHostCommand extends HostCommand {
                     final JoinToken token =
                             JoinToken.create(role, HexFormat.of().formatHex(fingerprint), ingress);
                     register.apply(List.of(token.stored(Instant.now().plus(VALID), uses)));
-                    return token.text();
+                    return JoinHostCommand.commandFor(token.text());
                 };
         if (!cluster.missing().isEmpty()) {
             out.printf(
-                    "%nRun as root on each of them, within %s hours:%n  berth join %s%n",
+                    "%nRun as root on each of them, within %s hours:%n  %s%n",
                     VALID.toHours(), invite.apply(HostRole.NODE, cluster.missing().size()));
         }
         out.printf(
-                "%nTo manage the cluster from your own machine, run there within %s hours:%n  berth join %s%n",
+                "%nTo manage the cluster from your own machine, run there within %s hours:%n  %s%n",
                 VALID.toHours(), invite.apply(HostRole.OPERATOR, 1));
         out.printf("%n%s%n", HostFiles.adviceOn(HostFiles.masterKey()));
     }

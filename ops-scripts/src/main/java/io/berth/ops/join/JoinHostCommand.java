@@ -68,6 +68,12 @@ public final class JoinHostCommand extends HostCommand {
     private String replace;
 
     @Option(
+            names = "--keep-certificates",
+            description =
+                    "With --replace, succeed although the old host's certificates and master key stay valid, because its disk is erased.")
+    private boolean keepsCertificates;
+
+    @Option(
             names = "--address",
             paramLabel = "HOST",
             description =
@@ -117,10 +123,24 @@ public final class JoinHostCommand extends HostCommand {
         }
         setup.start(cluster.domain(), false, cluster.frontEnd());
         finish(roles, cluster, () -> apply(JoinMessages.CHECK));
-        if (replace != null) {
-            out.println(
-                    "The old host's disk has the master key. Unless you have erased it, run 'berth cluster rotate-ca' and then 'berth cluster rotate-master-key'.");
+        requireNothingLeftBehind();
+    }
+
+    /**
+     * Only a rotation ends what the old disk holds, and that needs the new node to have caught up.
+     */
+    void requireNothingLeftBehind() {
+        if (replace != null && !keepsCertificates) {
+            throw new Failure(
+                    "this host has joined, but the disk of the one that it replaces has the master key and valid certificates: run 'berth cluster rotate-ca' and then 'berth cluster rotate-master-key', unless that disk is erased (--keep-certificates)");
         }
+    }
+
+    /**
+     * Returns the command with which a host joins. A shell's echo shows in no list of processes.
+     */
+    static String commandFor(final String token) {
+        return "echo " + token + " | berth join --token-file -";
     }
 
     /**

@@ -42,7 +42,9 @@ public record JoinToken(HostRole role, String fingerprint, String secret, String
      */
     public static JoinToken parse(final String text) {
         final String word =
-                KeyText.bare(text.substring(Math.max(0, text.indexOf(PREFIX))))
+                KeyText.bare(
+                                text.substring(Math.max(0, text.indexOf(PREFIX)))
+                                        .replaceFirst("(?s)\\s*\\|.*", ""))
                         .replaceAll("[\\s\\h]", "");
         if (!word.startsWith(PREFIX)) {
             throw new IllegalArgumentException(

@@ -32,6 +32,7 @@ class JoinTokenTest {
                         '\uFEFF' + text + "\r\n",
                         '“' + text + '”',
                         "  berth join " + text,
+                        "  echo " + text + " | berth join --token-file -",
                         text.replaceAll(".{60}", "$0\n  "))) {
             assertEquals(token, JoinToken.parse(pasted));
         }
