@@ -12,11 +12,12 @@ import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.TenantTable;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.WorkerState;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.TreeMap;
 
 /** Copies worker and function data out of the state for the node. Use only between log entries. */
 public final class ClusterDirectory {
@@ -28,8 +29,11 @@ public final class ClusterDirectory {
     private final FunctionService functionService;
     private final ProvisionedConcurrency provisioned;
 
-    /** When workers died or left, oldest first. This is not replicated state. */
-    private final Map<String, Long> departures = new LinkedHashMap<>();
+    /** When workers died or left. This is not replicated state. */
+    private final Map<String, Long> departures = new TreeMap<>();
+
+    /** The names in {@link #departures}, oldest first. */
+    private final Deque<String> order = new ArrayDeque<>();
 
     /** A worker's sandboxes, and how many of them are busy. */
     public record Holdings(boolean isDrained, int sandboxes, int busy) {}
@@ -89,10 +93,13 @@ public final class ClusterDirectory {
     void onWorkerLost(final int worker) {
         if (state.workers.get(worker, WorkerTable.MEMORY_MB) > 0) {
             final String name = state.workers.get(worker, WorkerTable.NAME);
-            departures.remove(name);
-            departures.put(name, TimeUnit.NANOSECONDS.toMillis(timestampNs()));
+            if (departures.containsKey(name)) {
+                order.remove(name);
+            }
+            order.addLast(name);
+            departures.put(name, timestampNs() / 1_000_000);
             if (departures.size() > MAX_DEPARTURES) {
-                departures.remove(departures.keySet().iterator().next());
+                departures.remove(order.removeFirst());
             }
         }
     }
@@ -102,7 +109,7 @@ public final class ClusterDirectory {
      * each died or left, in milliseconds since 1970. A snapshot does not hold them.
      */
     public Map<String, Long> formerWorkers() {
-        final Map<String, Long> former = new LinkedHashMap<>(departures);
+        final Map<String, Long> former = new TreeMap<>(departures);
         workers().forEach(worker -> former.remove(worker.name()));
         return former;
     }
