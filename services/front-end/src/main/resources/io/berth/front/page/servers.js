@@ -7,7 +7,13 @@ import { longDuration } from "./format.js";
 import { Table } from "./table.js";
 
 /** @type {Record<string, Tone>} */
-const TONES = { HEALTHY: "good", FAILING: "bad", RESTING: "bad", PENDING: "warn", DRAINING: "warn" };
+const TONES = {
+  HEALTHY: "good",
+  FAILING: "bad",
+  RESTING: "bad",
+  PENDING: "warn",
+  DRAINING: "warn",
+};
 const NS_PER_S = 1e9;
 
 /** @type {Table<Server>} */
