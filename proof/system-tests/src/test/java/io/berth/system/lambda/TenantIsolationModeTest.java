@@ -301,9 +301,9 @@ class TenantIsolationModeTest {
         final String host = "routed.default.localhost";
         assertHas(Http.sendToHost(cluster.port(0), host, "GET /a", ""), "[\"" + host + ':');
 
-        berth.ok("functions create shared --code", script);
+        berth.ok("functions create common --code", script);
         assertHas(
-                berth.expect(2, "routes add routed GET / shared --tenant-id claim.org").err(),
+                berth.expect(2, "routes add routed GET / common --tenant-id claim.org").err(),
                 "--tenant-isolation");
     }
 
