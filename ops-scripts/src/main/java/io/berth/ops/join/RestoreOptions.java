@@ -70,8 +70,10 @@ final class RestoreOptions {
             description = "With --from: your copy of the cluster's master key.")
     private Path masterKey;
 
-    /** Restored events are always paused. */
-    @Option(names = "--keep-events-paused", hidden = true)
+    @Option(
+            names = "--keep-events-paused",
+            description =
+                    "Keep the restored events, schedules and mappings paused, which is the default.")
     private boolean keepsEventsPaused;
 
     @Mixin private RevokeOption revoke;
