@@ -35,7 +35,7 @@ final class RoutingMutants {
                             "servers.get(server, ServerTable.SEATED) > wanted;",
                             "wanted == 0;",
                             "free slot of a server|more requests than its|waiting for the seats",
-                            routing(15)),
+                            routing(23)),
                     ofHeart(
                             "chooses the busiest server",
                             "72",
