@@ -460,7 +460,6 @@ final class RandomCommands {
 
     private Command events(final long now, final Worker w, final PlacementStateMachine machine) {
         final int count = 1 + random.nextInt(3);
-        final WorkerEventKind[] kinds = WorkerEventKind.values();
         final WorkerEventKind[] kind = new WorkerEventKind[count];
         final long[] sandbox = new long[count];
         final long[] token = new long[count];
@@ -473,7 +472,7 @@ final class RandomCommands {
                 kind[i] =
                         dice < 45
                                 ? held[2] == 0 ? WorkerEventKind.COMPLETED : kindOf(w, held)
-                                : kinds[random.nextInt(kinds.length - 2)];
+                                : RandomRouting.anyKind(random, held[0], machine.state());
             } else if (!w.sandboxes.isEmpty() && dice < 95) {
                 final int at = random.nextInt(w.sandboxes.size());
                 sandbox[i] = w.sandboxes.get(at)[0];

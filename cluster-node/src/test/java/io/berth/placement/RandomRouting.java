@@ -13,12 +13,14 @@ import io.berth.placement.message.ServerRequests.ChangeServer;
 import io.berth.placement.message.ServerRequests.OfferServer;
 import io.berth.placement.message.VersionMessages.DeployFunction;
 import io.berth.placement.message.VersionMessages.Guard;
+import io.berth.placement.state.ClusterIds;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.ServerAction;
+import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.wire.ServerLimits;
 import io.berth.wire.SplitMix;
 import java.lang.reflect.Proxy;
@@ -161,5 +163,18 @@ final class RandomRouting {
                 random.nextInt(3),
                 tenant,
                 random.nextInt(4) > 0 ? "" : function);
+    }
+
+    /** Only seats report errors, in place of some events that need a run or a booking. */
+    static WorkerEventKind anyKind(
+            final Random random, final long sandboxId, final PlacementState state) {
+        final int drawn = random.nextInt(WorkerEventKind.SERVER_ERRS.ordinal());
+        final int sandbox = ClusterIds.index(sandboxId);
+        return drawn >= WorkerEventKind.BOOKING_RUNS.ordinal()
+                        && state.level.isAtLeast(ServerLimits.POOL_LEVEL)
+                        && state.sandboxes.isLive(sandbox)
+                        && state.seats.isSeat(sandbox)
+                ? WorkerEventKind.SERVER_ERRS
+                : WorkerEventKind.values()[drawn];
     }
 }
