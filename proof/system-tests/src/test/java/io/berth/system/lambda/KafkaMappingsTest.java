@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.proof.harness.Harness;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.events.EventInfo;
 import io.berth.events.EventState;
