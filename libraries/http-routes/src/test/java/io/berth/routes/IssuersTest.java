@@ -77,4 +77,24 @@ class IssuersTest {
     void shouldAllowAClaimOnlyATrailingSlashInItsPath(final String claim, final boolean isNamed) {
         assertEquals(isNamed, Issuers.isNamedBy("https://a.example/r", claim));
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://cognito-idp.eu-west-1.amazonaws.com/eu-west-1_a, false",
+        "https://issuer-cognito-idp.cn-north-1.amazonaws.com.cn/p_1, false",
+        "https://cognito-idp.eu-west-1.amazonaws.com.example/p_1, true",
+        "https://a.example, true"
+    })
+    void shouldLetOnlyAUserPoolDoWithoutAnAudience(final String issuer, final boolean isClosed) {
+        final Authorizer.Jwt pool =
+                new Authorizer.Jwt(
+                        Authorizer.Jwt.Kind.COGNITO,
+                        List.of(issuer),
+                        List.of(),
+                        "",
+                        List.of(),
+                        IdentitySource.AUTHORIZATION);
+        assertEquals(isClosed, pool.lacksAudience());
+        assertEquals(isClosed, pool.toString().startsWith("closed"));
+    }
 }

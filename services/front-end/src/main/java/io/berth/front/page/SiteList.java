@@ -77,7 +77,9 @@ record SiteList(List<SiteRow> sites) {
             return rowOf(route, "authorizer", lambda.function());
         }
         if (route.authorizer() instanceof final Authorizer.Jwt jwt) {
-            return rowOf(route, "jwt", String.join(" or ", jwt.issuers()));
+            return jwt.lacksAudience()
+                    ? rowOf(route, "closed", Authorizer.Jwt.WITHOUT_AUDIENCE)
+                    : rowOf(route, "jwt", String.join(" or ", jwt.issuers()));
         }
         if (route.authorizer() instanceof final Authorizer.Closed closed) {
             return rowOf(route, "closed", closed.reason());

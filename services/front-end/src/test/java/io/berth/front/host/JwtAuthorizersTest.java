@@ -1,5 +1,6 @@
 package io.berth.front.host;
 
+import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -30,6 +31,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,6 +48,7 @@ class JwtAuthorizersTest {
     @AutoClose private static OpenIdProvider provider;
     @AutoClose private static OpenIdProvider stranger;
 
+    private final List<String> log = new CopyOnWriteArrayList<>();
     private volatile long aheadS;
     @AutoClose private ServedHosts front;
 
@@ -68,7 +71,7 @@ class JwtAuthorizersTest {
                                 settings,
                                 System::nanoTime,
                                 () -> Instant.now().plusSeconds(aheadS),
-                                line -> {}));
+                                log::add));
         protect(PayloadFormat.V2, jwt());
     }
 
@@ -294,7 +297,7 @@ class JwtAuthorizersTest {
 
     @Test
     void shouldGiveTheFunctionItsClaimsAsARestApiDoes() throws IOException {
-        protect(PayloadFormat.V1, pool(""));
+        protect(PayloadFormat.V1, pool(".+"));
         final String claims =
                 "'iat':0,'nbf':null,'exp':4102444800,'auth_time':5,'cognito:groups':['a','b'],'token_use':'id'";
 
@@ -316,11 +319,11 @@ class JwtAuthorizersTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    ``     | ``   | ``                                   | 200
-                    ``     | ``   | 'token_use':'access'                 | 401
-                    ``     | read | 'token_use':'access','scope':'read'  | 200
-                    ``     | read | 'token_use':'id','scope':'read'      | 401
-                    ``     | read | 'token_use':'access','scope':'write' | 401
+                    .+     | ``   | ``                                   | 200
+                    .+     | ``   | 'token_use':'access'                 | 401
+                    .+     | read | 'token_use':'access','scope':'read'  | 200
+                    .+     | read | 'token_use':'id','scope':'read'      | 401
+                    .+     | read | 'token_use':'access','scope':'write' | 401
                     sh.+   | ``   | ``                                   | 200
                     sh     | ``   | ``                                   | 401
                     """)
@@ -330,5 +333,18 @@ class JwtAuthorizersTest {
         protect(PayloadFormat.V1, scope.isEmpty() ? pool(pattern) : pool(pattern, scope));
         assertEquals(status, ask(provider.token(claims)).status());
         assertTrue(status == 200 || front.calls.isEmpty());
+    }
+
+    @Test
+    void shouldCloseAStoredRouteThatWouldAcceptAnyAudienceOfAnotherProvider() throws IOException {
+        final String remedy = "berth deploy --parameter AUTHORIZER.Audience=CLIENT";
+        protect(PayloadFormat.V1, pool(""));
+
+        assertHas(ask(provider.token("")).summary(), "403", remedy);
+        assertHas(front.ask("GET /a", "").summary(), "403", remedy);
+
+        assertEquals(List.of(), front.calls);
+        assertEquals(1, log.size(), log::toString);
+        assertHas(log.get(0), "shop", provider.issuer, remedy);
     }
 }
