@@ -101,6 +101,9 @@ final class FunctionUrls {
         output.tell("Redirects, cookies and web pages work at its own host: " + hostUrl);
         if (url.isPublic() && url.hasNamedHost()) {
             output.tell("Anyone can guess that host. --remove-host replaces it with a secret one.");
+        } else if (!url.hasNamedHost() && hostUrl.startsWith("https:")) {
+            output.tell(
+                    "Berth orders no ACME certificate for that host, because that would publish it. --add-host gives the URL one that anyone can guess.");
         }
         final Map<String, Object> report = new LinkedHashMap<>();
         report.put("url", frontEnd.isEmpty() ? null : frontEnd + url.path());

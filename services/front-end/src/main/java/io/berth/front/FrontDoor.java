@@ -16,6 +16,7 @@ import io.berth.front.lookup.Lookups;
 import io.berth.front.tls.AcmeCertificates;
 import io.berth.front.tls.HttpsCertificates;
 import io.berth.front.tls.PublicPorts;
+import io.berth.front.tls.PublishedHosts;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.NetUtil;
 import java.io.IOException;
@@ -48,14 +49,7 @@ final class FrontDoor implements AutoCloseable {
                 new AcmeCertificates(
                         settings.tls().issued().resolve("public"),
                         settings.hosts().apiNames(),
-                        name ->
-                                settings.hosts()
-                                        .published(name)
-                                        .map(
-                                                host ->
-                                                        contents.find(host)
-                                                                .thenApply(FrontDoor::isPublished))
-                                        .orElseGet(() -> CompletableFuture.completedFuture(false)),
+                        new PublishedHosts(settings.hosts(), contents::find, log),
                         name ->
                                 ControlJson.read(
                                         nodes.askInPrivate(
@@ -65,11 +59,6 @@ final class FrontDoor implements AutoCloseable {
                                                 RESPONSE_MS),
                                         PublicCertificate.class),
                         log);
-    }
-
-    private static boolean isPublished(final HostContent content) {
-        return content != null
-                && !(content instanceof final HostContent.OfUrl url && url.isSecret());
     }
 
     AcmeCertificates certificates() {

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * A front end's copies of the certificates that the leader orders from an ACME server. A host gets
- * its first one during a handshake, and only if it serves something. Thread-safe.
+ * its first one during a handshake, and only if it may be published. Thread-safe.
  */
 public final class AcmeCertificates implements AutoCloseable {
     private static final long PERIOD_MS = 250;
