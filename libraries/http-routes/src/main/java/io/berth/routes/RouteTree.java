@@ -2,10 +2,12 @@ package io.berth.routes;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -18,6 +20,12 @@ public final class RouteTree {
 
     /** The same routes in lower case, as frameworks such as Express see them. */
     private final Node caselessRoot = new Node();
+
+    /** The authorizers of the protected routes that have another method than POST. */
+    private final Set<Authorizer> besidesPost = new HashSet<>();
+
+    /** For each path with a prefix before {@code {proxy+}}, the number of parts in that prefix. */
+    private final Map<String, Integer> prefixLengths = new HashMap<>();
 
     private final ApiKind api;
     private final boolean isPublic;
@@ -77,11 +85,19 @@ public final class RouteTree {
         hasStagePath = !site.stagePath().isEmpty();
         isPublic = site.routes().stream().allMatch(HttpRoute::isPublic);
         for (final HttpRoute route : site.routes()) {
+            if (!route.isPublic() && !route.method().equals("POST")) {
+                besidesPost.add(route.authorizer());
+            }
             if (route.path().equals(HttpRoute.DEFAULT)) {
                 fallback = new Leaf(route, List.of());
                 continue;
             }
             final List<String> pattern = PathPattern.segments(route.path());
+            final int prefixLength =
+                    Math.max(pattern.indexOf("{proxy+}"), pattern.indexOf("{proxy}"));
+            if (prefixLength > 0 && mayOpenAnother(site, route)) {
+                prefixLengths.put(route.path(), prefixLength);
+            }
             Node node = root;
             Node caseless = caselessRoot;
             for (final String segment : pattern) {
@@ -93,6 +109,23 @@ public final class RouteTree {
             caseless.byMethod.merge(
                     route.method(), leaf, (first, next) -> first.route.isPublic() ? next : first);
         }
+    }
+
+    private static boolean mayOpenAnother(final Site site, final HttpRoute route) {
+        return route.format() == PayloadFormat.V1
+                && site.routes().stream().anyMatch(other -> isOpenedBy(other, route));
+    }
+
+    /**
+     * A route that starts with a parameter does not count: it matches the rest of nearly any path,
+     * so it would close the other route for the routers that keep the prefix too.
+     */
+    private static boolean isOpenedBy(final HttpRoute guarded, final HttpRoute route) {
+        return !guarded.isPublic()
+                && !guarded.authorizer().equals(route.authorizer())
+                && !guarded.path().startsWith("/{")
+                && !guarded.path().equals(HttpRoute.DEFAULT)
+                && guarded.sharesFunctionWith(route);
     }
 
     /**
@@ -148,6 +181,39 @@ public final class RouteTree {
             }
         }
         return path.readings().isEmpty();
+    }
+
+    /**
+     * Returns whether the parameter {@code proxy} of the route that matches is the path of a route
+     * with another authorizer and the same function. In format 1.0, serverless-express takes that
+     * parameter for the whole path.
+     */
+    public boolean isProtectedWithoutPrefix(
+            final String method, final RequestPath path, final HttpRoute matched) {
+        final Integer first = prefixLengths.get(matched.path());
+        if (first == null
+                || first == path.segments().size()
+                || matched.format() != PayloadFormat.V1) {
+            return false;
+        }
+        final int last = matched.path().endsWith("{proxy+}") ? path.segments().size() - 1 : first;
+        final List<RequestPath> readings = new RequestPath('/' + path.raw(first, last)).readings();
+        final String upperCase = method.toUpperCase(Locale.ROOT);
+        for (final RequestPath reading : readings) {
+            final List<String> caseless =
+                    reading.segments().stream().map(RouteTree::lowerCase).toList();
+            final List<Leaf> others = candidates(upperCase, reading);
+            others.addAll(candidates(caselessRoot, upperCase, reading, caseless));
+            if (others.stream().anyMatch(other -> isOpenedBy(other.route, matched))) {
+                return true;
+            }
+        }
+        return readings.isEmpty();
+    }
+
+    /** Returns false if no other method can take a POST of this route to another authorizer. */
+    public boolean hasOtherAuthorizerThan(final HttpRoute route) {
+        return besidesPost.size() > (besidesPost.contains(route.authorizer()) ? 1 : 0);
     }
 
     /** Returns the routes that may claim a request, the preferred one first. Some may repeat. */

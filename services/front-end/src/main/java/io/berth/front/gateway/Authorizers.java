@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** Calls Lambda authorizers and enforces their results. Thread-safe. */
@@ -115,8 +116,13 @@ final class Authorizers {
                         .build();
     }
 
-    /** Completes with what the function is told about the caller, or fails with the refusal. */
-    CompletableFuture<EventContext.Grant> check(final Question question) {
+    /**
+     * Completes with what the function is told about the caller, or fails with the refusal.
+     *
+     * @param arnsOf returns the names that the request would have with another method.
+     */
+    CompletableFuture<EventContext.Grant> check(
+            final Question question, final Function<String, RouteArns> arnsOf) {
         final Authorizer.Lambda authorizer = question.authorizer;
         if (question.arns.isTooLong()) {
             throw GatewayErrors.of(414, "Request URI too long");
@@ -142,6 +148,10 @@ final class Authorizers {
                 found -> {
                     if (!found.allows(question.arns)) {
                         throw GatewayErrors.forbidden();
+                    }
+                    if (authorizer.style() != Authorizer.Style.SIMPLE) {
+                        MethodOverrides.checkPolicy(
+                                question.request, method -> found.allows(arnsOf.apply(method)));
                     }
                     return found.grant();
                 });

@@ -17,6 +17,7 @@ import io.berth.routes.PayloadFormat;
 import io.berth.routes.RequestPath;
 import io.berth.routes.RouteTree;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** Serves the requests for a site. */
@@ -84,11 +85,12 @@ public final class Gateway {
                     400,
                     "The path is ambiguous or the method is not in upper case, so the request could also mean another protected route");
         }
-        if (MethodOverrides.reachProtectedRoute(request, site.routes(), path, route)) {
+        if (site.routes().isProtectedWithoutPrefix(request.method(), path, route)) {
             throw GatewayErrors.of(
                     400,
-                    "The request overrides its method with that of a protected route: send it with that method");
+                    "A router that takes {proxy+} for the whole path would serve a protected route: request that route, or give this route's parameter another name");
         }
+        MethodOverrides.check(request, site.routes(), path, route);
         final Caller signer =
                 route.authorizer() instanceof Authorizer.Iam
                         ? UrlRoutes.signerOf(request, site.tenant())
@@ -108,10 +110,19 @@ public final class Gateway {
                         signer,
                         null);
         if (route.authorizer() instanceof final Authorizer.Lambda lambda) {
-            final RouteArns arns = RouteArns.of(site.stageArn(), request.method(), path, match);
+            final Function<String, RouteArns> arnsOf =
+                    method -> RouteArns.of(site.stageArn(), method, path, match);
             final String tenantId = RequestKeys.claimedTenantId(route.tenantId(), request, context);
             return authorizers
-                    .check(new Authorizers.Question(request, site, lambda, context, arns, tenantId))
+                    .check(
+                            new Authorizers.Question(
+                                    request,
+                                    site,
+                                    lambda,
+                                    context,
+                                    arnsOf.apply(request.method()),
+                                    tenantId),
+                            arnsOf)
                     .thenCompose(grant -> call(request, site, route, context.with(grant)));
         }
         if (route.authorizer() instanceof final Authorizer.Jwt jwt) {

@@ -1,6 +1,8 @@
 package io.berth.front.host;
 
 import static io.berth.front.host.ServedHosts.protectedRoute;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,9 +15,13 @@ import io.berth.routes.HttpRoute;
 import io.berth.routes.IdentitySource;
 import io.berth.routes.PayloadFormat;
 import io.berth.routes.Site;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -323,5 +329,102 @@ class AuthorizersTest implements HeaderAuthenticator {
         assertEquals(500, answer.status());
         assertTrue(answer.body().contains("no leader"), answer::body);
         assertEquals(List.of("auth"), called());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"_method=DELETE,400", "_method=PUT,200", "a=delete,200"})
+    void shouldNotLetAParameterTakeARequestToAnotherAuthorizer(final String body, final int status)
+            throws IOException {
+        final HttpRoute users =
+                protectedRoute(
+                        "ANY", "/items", PayloadFormat.V2, lambda(Authorizer.Style.SIMPLE, 0));
+        final HttpRoute delete =
+                protectedRoute("DELETE", "/items", PayloadFormat.V2, Authorizer.IAM);
+        front.put("shop", Site.empty("web").withRoutes(List.of(users, delete)));
+        front.results.put("auth", "{'isAuthorized':true}");
+        assertEquals(status, statusOf("POST /items", TOKEN, body));
+        assertEquals(
+                status,
+                statusOf("POST /items", TOKEN, new String(body.getBytes(UTF_16LE), ISO_8859_1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "_method=DELETE,Accept: */*,403",
+        "a=1,X-HTTP-Method-Override: DELETE,403",
+        "a=1,Content-Encoding: br,415",
+        "_method=PUT&company=a,Accept: */*,200",
+        "a=delete,Accept: */*,200"
+    })
+    void shouldApplyAPolicyToAnOverridingMethod(
+            final String body, final String header, final int status) throws IOException {
+        protect(PayloadFormat.V1, lambda(Authorizer.Style.TOKEN, 0));
+        policy("{'Effect':'Allow','Action':'*','Resource':['@POST/*','@PUT/*']}");
+        assertEquals(status, front.ask("POST /items", body, TOKEN, header).status());
+        policy("{'Effect':'Allow','Action':'*','Resource':'*'}");
+        assertEquals(200, front.ask("POST /items", body, TOKEN, header).status());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/items,gzip,_method=DELETE,1,400",
+        "/items,deflate,_method=DELETE,1,400",
+        "/items,gzip,a=delete,1000,200",
+        "/items,gzip,a,1000000,415",
+        "/items,br,a,1,415",
+        "/other,br,a,1,200"
+    })
+    void shouldLookForAParameterInACompressedBody(
+            final String path,
+            final String encoding,
+            final String text,
+            final int times,
+            final int status)
+            throws IOException {
+        final HttpRoute open = new HttpRoute("ANY", "$default", "f", PayloadFormat.V2);
+        final HttpRoute delete =
+                protectedRoute("DELETE", "/items", PayloadFormat.V2, Authorizer.IAM);
+        front.put("shop", Site.empty("web").withRoutes(List.of(open, delete)));
+        final ByteArrayOutputStream body = new ByteArrayOutputStream();
+        try (OutputStream out =
+                encoding.equals("gzip")
+                        ? new GZIPOutputStream(body)
+                        : new DeflaterOutputStream(body)) {
+            out.write(text.repeat(times).getBytes(ISO_8859_1));
+        }
+        assertEquals(
+                status,
+                statusOf(
+                        "POST " + path,
+                        "Content-Encoding: " + encoding,
+                        body.toString(ISO_8859_1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GET /docs/admin,400",
+        "GET /docs/%41dmin/,400",
+        "GET /docs/a/../admin,400",
+        "POST /docs/admin?_method=GET,400",
+        "GET /one/admin/a,400",
+        "POST /docs/admin,200",
+        "GET /docs/intro,200",
+        "GET /renamed/admin,200",
+        "GET /format2/admin,200",
+        "GET /other/admin,200"
+    })
+    void shouldKeepAProtectedPathFromARouterThatDropsThePrefix(final String line, final int status)
+            throws IOException {
+        final List<HttpRoute> routes =
+                List.of(
+                        protectedRoute("GET", "/admin", PayloadFormat.V1, Authorizer.IAM),
+                        protectedRoute("ANY", "/{proxy+}", PayloadFormat.V1, Authorizer.IAM),
+                        new HttpRoute("ANY", "/docs/{proxy+}", "f", PayloadFormat.V1),
+                        new HttpRoute("ANY", "/one/{proxy}/a", "f", PayloadFormat.V1),
+                        new HttpRoute("ANY", "/renamed/{path+}", "f", PayloadFormat.V1),
+                        new HttpRoute("ANY", "/format2/{proxy+}", "f", PayloadFormat.V2),
+                        new HttpRoute("ANY", "/other/{proxy+}", "g", PayloadFormat.V1));
+        front.put("shop", Site.empty("web").withApi(ApiKind.REST).withRoutes(routes));
+        assertEquals(status, statusOf(line, "Accept: */*"));
     }
 }
