@@ -47,7 +47,13 @@ public final class ClusterLogsRoute implements ControlRoute {
     /** The route of {@link LogScan#PATH}. */
     public void serveScan(final ControlRequest request) throws IOException {
         final LogScan scan = ControlJson.read(request.body(), LogScan.class);
-        answer(request, scan.tenant(), scan.function(), gatherer -> gatherer.gather(scan));
+        answer(
+                request,
+                scan.tenant(),
+                scan.function(),
+                gatherer ->
+                        gatherer.gather(
+                                scan, service.look(journal -> journal.directory().departures())));
     }
 
     private void answer(

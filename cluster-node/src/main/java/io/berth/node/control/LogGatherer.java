@@ -76,11 +76,22 @@ final class LogGatherer {
                 query.level());
     }
 
-    LogSlice gather(final LogScan scan) throws IOException, InterruptedException {
+    /** A dead worker without a time in {@code departures} counts as one that does not respond. */
+    LogSlice gather(final LogScan scan, final Map<String, Long> departures)
+            throws IOException, InterruptedException {
         final ScanMerger merger = new ScanMerger(scan.lines(), System.currentTimeMillis());
+        final Map<String, Long> gone = new TreeMap<>(departures);
+        workers.stream()
+                .filter(one -> !WorkerPoll.isDead(one))
+                .forEach(one -> gone.remove(one.worker().name()));
+        gone.forEach(
+                (worker, leftMs) ->
+                        forWorker(scan, worker).versions().keySet().stream()
+                                .findFirst()
+                                .ifPresent(version -> merger.addGone(worker, version, leftMs)));
         final List<WorkerContact> asked =
                 workers.stream()
-                        .filter(one -> !WorkerPoll.isDead(one))
+                        .filter(one -> !gone.containsKey(one.worker().name()))
                         .filter(one -> !forWorker(scan, one.worker().name()).versions().isEmpty())
                         .toList();
         return merger.build(

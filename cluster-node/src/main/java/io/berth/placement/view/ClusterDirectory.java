@@ -105,11 +105,16 @@ public final class ClusterDirectory {
     }
 
     /**
-     * Returns the workers that ran code and that the state no longer has, with the time at which
-     * each died or left, in milliseconds since 1970. A snapshot does not hold them.
+     * Returns when each worker that ran code last died or left, in milliseconds since 1970. It may
+     * have returned since. A snapshot does not hold these times.
      */
+    public Map<String, Long> departures() {
+        return new TreeMap<>(departures);
+    }
+
+    /** Returns the {@link #departures} of the workers that the state no longer has. */
     public Map<String, Long> formerWorkers() {
-        final Map<String, Long> former = new TreeMap<>(departures);
+        final Map<String, Long> former = departures();
         workers().forEach(worker -> former.remove(worker.name()));
         return former;
     }

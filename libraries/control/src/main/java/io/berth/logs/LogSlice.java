@@ -10,8 +10,8 @@ import java.util.Map;
  * @param covered the part of the requested range that has been read. No line will be added to it.
  * @param cut whether the limits have left out lines that could be read now.
  * @param streams the streams that were read and have any lines, in or outside the range.
- * @param unanswered for each worker whose lines are missing, the reason. Workers that the cluster
- *     has declared dead are not named.
+ * @param unanswered for each worker whose lines are missing, the reason. One that has died or left
+ *     has a {@link LogEvent#marksGap gap} among the events instead.
  */
 public record LogSlice(
         List<LogEvent> events,

@@ -104,7 +104,7 @@ final class EventOperations {
             final LogSlice slice =
                     source.apply(new LogScan.Lines(rest, pattern.terms(), batch, false));
             for (final LogEvent event : slice.events()) {
-                if (pattern.test().test(event.text())) {
+                if (event.marksGap() || pattern.test().test(event.text())) {
                     chars += event.text().length();
                     if (found.size() == limit || chars > NewestLines.MOST_CHARS) {
                         return Optional.of(event.position());

@@ -18,6 +18,7 @@ import io.berth.logs.LogPosition;
 import io.berth.logs.LogScan;
 import io.berth.logs.LogSlice;
 import io.berth.logs.LogStream;
+import io.berth.logs.ScanMerger;
 import io.berth.logs.SliceBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -236,5 +237,23 @@ class LogsRoutesTest {
         assertEquals(summary, answer.status() + " " + body.path("__type").asText());
         assertEquals(LogsRoutes.CONTENT_TYPE, answer.headers().get("Content-Type"));
         assertTrue(body.path("message").asText().contains(text), answer.body());
+    }
+
+    @Test
+    void shouldShowTheGapOfAWorkerThatIsGoneWhateverThePattern() throws IOException {
+        final Routes routes = new Routes();
+        new LogsRoutes(
+                        scan -> {
+                            final ScanMerger merger = new ScanMerger(scan.lines(), 100);
+                            merger.addGone("w7", 0, 50);
+                            return merger.build(Map.of());
+                        },
+                        tenant -> List.of("f"))
+                .addTo(routes);
+        try (Served served = new Served(routes)) {
+            final String body =
+                    ask(served, "FilterLogEvents", F + ", 'filterPattern': 'ERROR'").body();
+            assertTrue(body.contains("the worker w7 has died or left"), body);
+        }
     }
 }
