@@ -9,6 +9,8 @@ import io.berth.wire.TenantIds;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Finds the sticky key and the tenant ID of a request. Their sources are null if unused. */
 final class RequestKeys {
@@ -26,38 +28,48 @@ final class RequestKeys {
                 "The request needs one valid tenant ID in " + source);
     }
 
-    /** A proxy may have added its header to the caller's, so two of them give an invalid ID. */
+    /**
+     * Two values give an invalid ID. A proxy may have added its header to the caller's, and another
+     * tenant's page may have set a cookie for the parent domain.
+     */
     static String claimedTenantId(
             final KeySource source, final Request request, final EventContext context) {
-        return source != null && source.place() == KeySource.Place.HEADER
-                ? String.join(",", request.headers().getAll(source.name()))
-                : valueOf(source, request, context);
+        return source == null ? "" : String.join(",", valuesOf(source, request, context));
     }
 
     /** Returns the value, or the empty text if the request lacks it. */
     static String valueOf(
             final KeySource source, final Request request, final EventContext context) {
+        final List<String> values = valuesOf(source, request, context);
+        return values.isEmpty() ? "" : values.get(0);
+    }
+
+    private static List<String> valuesOf(
+            final KeySource source, final Request request, final EventContext context) {
         if (source == null) {
-            return "";
+            return List.of();
         }
         return switch (source.place()) {
-            case HEADER -> request.headers().get(source.name(), "");
-            case COOKIE -> cookie(request, source.name());
+            case HEADER -> request.headers().getAll(source.name());
+            case COOKIE -> cookies(request, source.name());
             case CLAIM ->
-                    context.authorizer() == null ? "" : claim(context.authorizer(), source.name());
+                    context.authorizer() == null
+                            ? List.of()
+                            : List.of(claim(context.authorizer(), source.name()));
         };
     }
 
-    private static String cookie(final Request request, final String name) {
+    private static List<String> cookies(final Request request, final String name) {
+        final List<String> values = new ArrayList<>(1);
         for (final String line : request.headers().getAll(HttpHeaderNames.COOKIE)) {
             for (final String cookie : line.split(";")) {
                 final int equals = cookie.indexOf('=');
                 if (equals > 0 && cookie.substring(0, equals).strip().equals(name)) {
-                    return cookie.substring(equals + 1).strip();
+                    values.add(cookie.substring(equals + 1).strip());
                 }
             }
         }
-        return "";
+        return values;
     }
 
     private static String claim(final EventContext.Consent consent, final String name) {

@@ -88,6 +88,7 @@ class PassedRoutesTest {
         "claim.org, X-Amz-Tenant-Id: blue, 200 acme",
         "header.x-org, X-Org: a#b, 400",
         "header.x-org, X-Amz-Tenant-Id: blue, 400",
+        "cookie.org, Cookie: org=red; org=blue, 400",
         "header.x-twice, X-Twice: blue, 400",
         "claim.missing, X-Org: blue, 403"
     })
