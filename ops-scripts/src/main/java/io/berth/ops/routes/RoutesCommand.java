@@ -166,7 +166,7 @@ public final class RoutesCommand {
                     route.tenantId() == null
                             || mode.isOnFor(
                                     new FunctionName(owner, route.function().split(":", 2)[0])),
-                    "--tenant-id needs a function that was created with --tenant-isolation");
+                    "--tenant-id needs a function in tenant isolation mode: create the function with --tenant-isolation, or omit --tenant-id");
             route.functions().stream()
                     .map(function -> function.split(":", 2)[0])
                     .distinct()

@@ -325,7 +325,9 @@ final class AcmeClient {
                 authorization
                         .findChallenge(Http01Challenge.class)
                         .orElseThrow(
-                                () -> new Refused("the ACME server offers no challenge over HTTP"));
+                                () ->
+                                        new Refused(
+                                                "the ACME server offers no challenge over HTTP: give 'berth certificates enable' another --server"));
         if (challenge.getStatus() == Status.PENDING) {
             challenge.trigger();
         }

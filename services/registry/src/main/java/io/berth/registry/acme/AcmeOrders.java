@@ -226,7 +226,9 @@ final class AcmeOrders {
             final boolean isStored = isValid(unfinished);
             if (!isStored && validIn(store.read().path(AcmeAccount.ORDERS)) >= MAX_UNFINISHED) {
                 throw new IOException(
-                        "the ACME server has not finished " + MAX_UNFINISHED + " other orders yet");
+                        "the ACME server has not finished "
+                                + MAX_UNFINISHED
+                                + " other orders yet: wait, since the leader tries again");
             }
             final String order =
                     isStored
