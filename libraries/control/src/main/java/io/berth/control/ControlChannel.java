@@ -104,6 +104,16 @@ public final class ControlChannel {
         return tls.isPrivate(address());
     }
 
+    /** Returns this channel if it {@link #isPrivate}, and otherwise throws. */
+    public ControlChannel requirePrivate() throws ControlException {
+        if (!isPrivate()) {
+            throw new ControlException(
+                    ControlException.REFUSED,
+                    "secrets need TLS between the hosts: turn it on as docs/operate/encryption.md describes");
+        }
+        return this;
+    }
+
     /** Builds a path with a query string from alternating parameter names and values. */
     public static String request(final String path, final Object... parameters) {
         final StringBuilder request = new StringBuilder(path);

@@ -47,13 +47,13 @@ public final class SecretClient implements SecretSource {
     public byte[] seal(final String tenant, final String name, final String value)
             throws IOException {
         final String request = ControlChannel.request(SEAL, "tenant", tenant, "name", name);
-        return ask(node -> send(requirePrivate(node), request, value.getBytes(UTF_8), LIMIT_MS));
+        return ask(node -> send(node.requirePrivate(), request, value.getBytes(UTF_8), LIMIT_MS));
     }
 
     @Override
     public Opened open(final Open request) throws IOException {
         final byte[] body = ControlJson.write(request);
-        return ask(node -> parse(send(requirePrivate(node), OPEN, body, LIMIT_MS)));
+        return ask(node -> parse(send(node.requirePrivate(), OPEN, body, LIMIT_MS)));
     }
 
     private static Opened parse(final byte[] response) throws IOException {
@@ -92,15 +92,6 @@ public final class SecretClient implements SecretSource {
         final int limitMs = (int) WORKER_LIMIT.toMillis() + LIMIT_MS;
         return ControlJson.read(ask(node -> send(node, request, null, limitMs)), Unconfirmed.class)
                 .workers();
-    }
-
-    private static ControlChannel requirePrivate(final ControlChannel node) throws IOException {
-        if (!node.isPrivate()) {
-            throw new ControlException(
-                    ControlException.REFUSED,
-                    "secrets need TLS between the hosts: turn it on as docs/operate/encryption.md describes");
-        }
-        return node;
     }
 
     private static byte[] send(

@@ -28,8 +28,11 @@ public record Broker(
     public static final String SECRET_KEY = "aws_secret_access_key";
     public static final int MAX_BROKERS = 100;
 
-    /** The only key of {@link #secrets} once the store has encrypted them, from feature level 4. */
+    /** The only key of {@link #secrets} once the store has encrypted them. */
     public static final String SEALED = "=";
+
+    /** The feature level from which the store can encrypt, and therefore accepts, a login. */
+    public static final int SEALED_LEVEL = 4;
 
     private static final int MAX_ADDRESS = 2_000;
     private static final int MAX_TENANTS = 100;

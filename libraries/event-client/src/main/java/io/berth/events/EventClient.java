@@ -239,6 +239,18 @@ public final class EventClient {
         return outcomes(ask(operation, body, parameters)).get(0);
     }
 
+    /** Like {@link #change}, for a body that must not cross a network in clear text. */
+    Outcome changePrivately(final Operation operation, final Object body) {
+        return outcomes(
+                        leader.ask(
+                                        operation.path(),
+                                        Cbor.write(body),
+                                        true,
+                                        System.nanoTime() + timeoutNs)
+                                .body())
+                .get(0);
+    }
+
     byte[] ask(final Operation operation, final Object body, final Object... parameters) {
         return leader.ask(
                         ControlChannel.request(operation.path(), parameters),

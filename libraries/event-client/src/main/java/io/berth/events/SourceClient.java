@@ -1,8 +1,10 @@
 package io.berth.events;
 
+import io.berth.concurrent.Await;
 import io.berth.errors.Failure;
 import io.berth.events.wire.Cbor;
 import io.berth.events.wire.Operation;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +16,8 @@ import java.util.UUID;
  */
 public final class SourceClient {
     private static final int QUEUE_LEVEL = 4;
+    private static final Duration LEVEL_WAIT = Duration.ofSeconds(10);
+    private static final Duration LEVEL_POLL = Duration.ofMillis(250);
 
     /** The leader waits three seconds for a broker in each. */
     private static final int BROKER_ATTEMPTS = 4;
@@ -30,9 +34,17 @@ public final class SourceClient {
                 Cbor.read(store.ask(Operation.BROKERS, null, "tenant", tenant), Broker[].class));
     }
 
-    /** Adds or replaces a broker. Its mappings connect again. */
+    /**
+     * Adds or replaces a broker. Its mappings connect again. A login needs a master key, and TLS
+     * unless the store is on this host.
+     */
     public Outcome putBroker(final Broker broker) {
-        return store.change(Operation.PUT_BROKER, broker);
+        if (broker.secrets().isEmpty()) {
+            return store.change(Operation.PUT_BROKER, broker);
+        }
+        // A new store refuses a login until it has raised its level.
+        Await.until(LEVEL_WAIT, LEVEL_POLL, () -> level("") >= Broker.SEALED_LEVEL);
+        return store.changePrivately(Operation.PUT_BROKER, broker);
     }
 
     /**

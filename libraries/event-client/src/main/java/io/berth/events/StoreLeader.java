@@ -52,11 +52,21 @@ final class StoreLeader {
 
     /** Repeats the request until the leader responds or the deadline has passed. */
     Reply ask(final String request, final byte[] body, final long deadlineNs) {
+        return ask(request, body, false, deadlineNs);
+    }
+
+    Reply ask(
+            final String request,
+            final byte[] body,
+            final boolean isSecret,
+            final long deadlineNs) {
         if (members == null) {
             members = nodes.at(endpoints());
         }
         final StoreRequest attempts =
-                new StoreRequest(members, request, body).onSilence(this::askForMembers);
+                new StoreRequest(members, request, body)
+                        .secret(isSecret)
+                        .onSilence(this::askForMembers);
         final byte[] response = attempts.send(deadlineNs);
         if (response != null) {
             return new Reply(response, attempts::isInDoubt);

@@ -47,6 +47,7 @@ final class StoreRequest {
     private final byte[] body;
     private final CompletionService<byte[]> ended = new ExecutorCompletionService<>(THREADS);
     private final Map<Future<byte[]>, Attempt> open = new HashMap<>();
+    private boolean isSecret;
     private boolean isInDoubt;
     private boolean isInterrupted;
     private boolean hasReachedMember;
@@ -60,6 +61,12 @@ final class StoreRequest {
         this.members = members;
         this.request = request;
         this.body = body;
+    }
+
+    /** Sets whether to refuse a member that the body would reach in clear text. */
+    StoreRequest secret(final boolean isWanted) {
+        isSecret = isWanted;
+        return this;
     }
 
     /** Sets a task for each round of attempts until a member responds. It must not block. */
@@ -136,6 +143,9 @@ final class StoreRequest {
     }
 
     private byte[] ask(final ControlChannel member) throws IOException {
+        if (isSecret) {
+            member.requirePrivate();
+        }
         try (InputStream in = member.open(request, body, RESPONSE_MS)) {
             CONNECTED.add(member.address());
             return in.readNBytes(ControlJson.MAX_BYTES);

@@ -102,6 +102,31 @@ class StoreRequestTest {
         }
     }
 
+    @Test
+    void shouldNotSendALoginInClearText() throws IOException {
+        final AtomicInteger received = new AtomicInteger();
+        requestTo(
+                () -> {
+                    received.incrementAndGet();
+                    return OK;
+                });
+        // The wildcard address leads to the test's server, but does not count as loopback.
+        final String member = "0=0.0.0.0:" + servers.get(0).getAddress().getPort();
+        final StoreRequest request =
+                new StoreRequest(
+                                new AnyNode(member, () -> null),
+                                Operation.PUT_BROKER.path(),
+                                new byte[1])
+                        .secret(true);
+
+        final EventStoreException refusal =
+                assertThrows(EventStoreException.class, () -> request.send(deadlineNs));
+
+        assertEquals(Outcome.NOT_ALLOWED, refusal.outcome());
+        assertTrue(refusal.getMessage().startsWith("secrets need TLS"), refusal.getMessage());
+        assertEquals(0, received.get());
+    }
+
     /** Each member responds with the given status, and with its ID as the body. */
     private StoreRequest requestTo(final IntSupplier... statuses) throws IOException {
         final StringJoiner ingress = new StringJoiner(",");

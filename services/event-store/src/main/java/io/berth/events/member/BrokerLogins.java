@@ -15,7 +15,6 @@ import java.util.function.Consumer;
  * Encrypts the logins of brokers for the Raft log, and decrypts them for the leader. Thread-safe.
  */
 final class BrokerLogins {
-    private static final int FEATURE_LEVEL = 4;
 
     private final MasterKeyFile masterKey;
     private final Consumer<String> log;
@@ -26,17 +25,18 @@ final class BrokerLogins {
         this.log = log;
     }
 
-    /**
-     * Returns the form to store. It is plain without a master key, or if older members must read
-     * it.
-     */
+    /** Returns the form to store, or refuses a login that it cannot encrypt. */
     Broker seal(final Broker broker, final int level) {
         if (broker.hasSealedLogin()) {
             throw new IllegalArgumentException(
                     "a broker has no setting named '" + Broker.SEALED + "'");
         }
-        if (broker.secrets().isEmpty() || level < FEATURE_LEVEL || !masterKey.exists()) {
+        if (broker.secrets().isEmpty()) {
             return broker;
+        }
+        if (level < Broker.SEALED_LEVEL) {
+            throw new IllegalArgumentException(
+                    "a login can be encrypted only from feature level 4: upgrade all members of the event store, and try again");
         }
         try {
             return broker.withSecrets(
@@ -47,9 +47,10 @@ final class BrokerLogins {
                                     .seal(
                                             purposeOf(broker),
                                             new String(Json.bytes(broker.secrets()), UTF_8))));
-        } catch (final IOException damaged) {
+        } catch (final IOException noKey) {
             // The client would repeat a request that fails with an IOException.
-            throw new IllegalArgumentException(damaged.getMessage(), damaged);
+            throw new IllegalArgumentException(
+                    "the login cannot be encrypted, because " + noKey.getMessage(), noKey);
         }
     }
 
@@ -58,10 +59,10 @@ final class BrokerLogins {
      */
     Broker open(final Broker stored) {
         if (!stored.hasSealedLogin()) {
-            if (!stored.secrets().isEmpty() && masterKey.exists()) {
+            if (!stored.secrets().isEmpty()) {
                 warn(
                         stored,
-                        "is stored unencrypted: at feature level 4, repeat its 'berth brokers add' to encrypt it");
+                        "is stored unencrypted: repeat its 'berth brokers add' with a new login");
             }
             return stored;
         }

@@ -32,8 +32,11 @@ final class SourceRoutes {
                 Operation.PUT_BROKER,
                 request -> {
                     request.requireOperator();
-                    final Broker stored =
-                            routes.logins().seal(body(request, Broker.class), routes.level());
+                    final Broker broker = body(request, Broker.class);
+                    if (!broker.secrets().isEmpty()) {
+                        request.requirePrivate();
+                    }
+                    final Broker stored = routes.logins().seal(broker, routes.level());
                     return routes.change(List.of(new Command.PutBroker(stored)));
                 });
         routes.add(Operation.RESEAL_BROKERS, this::reseal);

@@ -2,6 +2,7 @@ package io.berth.events.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.authority.MasterKey;
 import io.berth.authority.MasterKeyFile;
@@ -26,14 +27,16 @@ class BrokerLoginsTest {
                     Map.of("password", "hush" + "ü\1".repeat(32_000)));
 
     @Test
-    void shouldSealOnlyWithAKeyAtLevel4AndKeepUsingPlainLogins(@TempDir final Path directory)
+    void shouldRefuseALoginThatItCannotEncryptAndKeepUsingStoredOnes(@TempDir final Path directory)
             throws IOException {
         final List<String> log = new ArrayList<>();
         final MasterKeyFile key = new MasterKeyFile(directory.resolve(MasterKeyFile.NAME));
         final BrokerLogins logins = new BrokerLogins(key, log::add);
-        assertEquals(PLAIN, logins.seal(PLAIN, 4));
+        final Broker withoutLogin = PLAIN.withSecrets(Map.of());
+        assertEquals(withoutLogin, logins.seal(withoutLogin, 3));
+        assertRefused(logins, 4, "'berth node master-key'");
         key.create(MasterKey.generate());
-        assertEquals(PLAIN, logins.seal(PLAIN, 3));
+        assertRefused(logins, 3, "feature level 4");
 
         final Broker sealed = logins.seal(PLAIN, 4);
         assertEquals(Set.of(Broker.SEALED), sealed.secrets().keySet());
@@ -43,7 +46,15 @@ class BrokerLoginsTest {
         assertEquals(PLAIN, logins.open(logins.open(PLAIN)));
         assertEquals(
                 List.of(
-                        "warning: the login of broker stream is stored unencrypted: at feature level 4, repeat its 'berth brokers add' to encrypt it"),
+                        "warning: the login of broker stream is stored unencrypted: repeat its 'berth brokers add' with a new login"),
                 log);
+    }
+
+    private static void assertRefused(
+            final BrokerLogins logins, final int level, final String advice) {
+        final String message =
+                assertThrows(IllegalArgumentException.class, () -> logins.seal(PLAIN, level))
+                        .getMessage();
+        assertTrue(message.contains(advice), message);
     }
 }
