@@ -143,8 +143,44 @@ class UsageLedgerTest {
         file.write(ledger.outstanding());
 
         assertEquals(1, warnings.size());
-        assertEquals(written, file.read("worker-0"));
+        assertEquals(written, file.read("worker-0").subList(0, 1));
         assertEquals(2, ledger.next().totals().get(0).usage().requests());
+    }
+
+    @Test
+    void shouldReportAGapForEachHourThatItsPredecessorCouldNotSave(@TempDir final Path directory)
+            throws IOException {
+        final long hourMs = UsageRow.hourOf(System.currentTimeMillis()) - 3 * HOUR_MS;
+        final Path obstacle = Files.createDirectory(directory.resolve("usage.new"));
+        final UsageFile full = new UsageFile(directory.resolve("usage"), warning -> {});
+        ledger.add(calls("f", 0, 1), hourMs - HOUR_MS);
+        full.write(ledger.outstanding());
+        ledger.add(calls("f", 0, 1), hourMs);
+        sendAll();
+        ledger.add(calls("f", 0, 1), hourMs);
+        ledger.add(calls("f", 0, 1), hourMs + HOUR_MS);
+        full.write(ledger.outstanding());
+        Files.delete(obstacle);
+
+        final UsageFile file = new UsageFile(directory.resolve("usage"), warning -> {});
+        ledger = new UsageLedger("worker-0", file.read("worker-0"));
+
+        assertEquals(
+                List.of("KILLED " + hourMs, "KILLED " + (hourMs + HOUR_MS)),
+                sendAll().stream().map(one -> one.end() + " " + one.hourMs()).toList());
+        file.write(ledger.outstanding());
+        assertEquals(List.of(), List.of(directory.toFile().list()));
+    }
+
+    @Test
+    void shouldReportAGapIfItCannotCreateFilesAtItsStart(@TempDir final Path directory)
+            throws IOException {
+        Files.createDirectory(directory.resolve("usage.new"));
+
+        final List<UsageReport> left =
+                new UsageFile(directory.resolve("usage"), warning -> {}).read("worker-0");
+
+        assertEquals(List.of(End.KILLED), left.stream().map(UsageReport::end).toList());
     }
 
     @Test
