@@ -17,7 +17,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
 
 /** Copies worker and function data out of the state for the node. Use only between log entries. */
 public final class ClusterDirectory {
@@ -284,6 +287,23 @@ public final class ClusterDirectory {
     }
 
     private boolean isStranded(final int function) {
+        return !strandedWorkers(one -> state.functions.baseOf(one) == function).isEmpty();
+    }
+
+    /** Returns the dead workers that may still begin runs of a tenant's functions (rule 67). */
+    public Set<String> strandedWorkers(final String tenantName) {
+        final int tenant = state.tenantsByName.getValue(tenantName);
+        return strandedWorkers(
+                function -> state.functions.get(function, FunctionTable.TENANT) == tenant);
+    }
+
+    /** Returns whether workers that a restore has forgotten may still begin runs (rule 67). */
+    public boolean hasHiddenBookings() {
+        return state.nowNs() < state.cell.get(ClusterTable.HIDDEN_UNTIL_NS);
+    }
+
+    private Set<String> strandedWorkers(final IntPredicate isWanted) {
+        final Set<String> names = new TreeSet<>();
         for (int worker = 0; worker < state.workers.highWater(); worker++) {
             final boolean isDead =
                     state.workers.isLive(worker)
@@ -292,14 +312,13 @@ public final class ClusterDirectory {
             for (int sandbox = isDead ? state.workerSandboxes.first(worker) : WorkerTable.NONE;
                     sandbox != WorkerTable.NONE;
                     sandbox = state.workerSandboxes.next(sandbox)) {
-                if (state.functions.baseOf(state.sandboxes.get(sandbox, SandboxTable.FUNCTION))
-                                == function
+                if (isWanted.test(state.sandboxes.get(sandbox, SandboxTable.FUNCTION))
                         && state.standing.in(sandbox) > 0) {
-                    return true;
+                    names.add(state.workers.get(worker, WorkerTable.NAME));
                 }
             }
         }
-        return false;
+        return names;
     }
 
     /** Returns how long standing bookings serve without a leader. */

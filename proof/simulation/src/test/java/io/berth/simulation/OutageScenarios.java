@@ -119,6 +119,10 @@ final class OutageScenarios {
                 .sinceStrandedNs(FunctionCatalog.tenantOf(FUNCTION), FUNCTION);
     }
 
+    private int strandedWorkers(final String tenant) {
+        return world.heart.directory().strandedWorkers(tenant).size();
+    }
+
     private void nodesAway() {
         servesFor(3);
         expect(scenario.logged("invoke") == 1, "a warm call needs a log entry");
@@ -150,10 +154,17 @@ final class OutageScenarios {
         servesFor(30);
         expect(concurrencyOfOther() == 1, "the other side does not get its half of the limit");
         expect(sinceStrandedNs() == 0, "a retry overlooks the dead worker");
+        expect(
+                strandedWorkers(FunctionCatalog.tenantOf(FUNCTION)) == 1
+                        && strandedWorkers("other") == 0,
+                "a change of a secret overlooks the dead worker");
         scenario.pass(25 * SECOND);
         expect(
                 concurrencyOfOther() == 2 && sinceStrandedNs() > 0,
                 "a stranded slot is never freed");
+        expect(
+                strandedWorkers(FunctionCatalog.tenantOf(FUNCTION)) == 0,
+                "no change of a secret is ever confirmed");
     }
 
     private void lowered() {
@@ -177,8 +188,14 @@ final class OutageScenarios {
         expect(
                 concurrencyOfOther() == 1 && sinceStrandedNs() == 0,
                 "a hidden booking is not allowed for");
+        expect(
+                world.heart.directory().hasHiddenBookings(),
+                "a change of a secret overlooks the hidden booking");
         scenario.pass(POLICY_NS);
         expect(concurrencyOfOther() == 2, "the limit stays halved");
+        expect(
+                !world.heart.directory().hasHiddenBookings(),
+                "no change of a secret is ever confirmed");
     }
 
     private void recalled() {

@@ -25,6 +25,7 @@ import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 
@@ -144,7 +145,8 @@ public final class SecretRoutes {
     }
 
     private void announce(final ControlRequest request) throws IOException {
-        request.requireOwner(request.parameter("tenant"));
+        final String tenant = request.parameter("tenant");
+        request.requireOwner(tenant);
         final long entries = look(request.number("entries"), state -> true).entries;
         final List<WorkerContact> workers =
                 node.context().window().workersWithCode().stream()
@@ -163,6 +165,7 @@ public final class SecretRoutes {
                                     (worker, confirmed) -> {})
                             .ask(workers, worker -> entries);
             unconfirmed.values().removeIf(OLD_WORKER::equals);
+            unconfirmed.putAll(look(entries, state -> outOfReach(state, tenant)).value);
             request.answerJson(new SecretClient.Unconfirmed(unconfirmed));
         } catch (final InterruptedException ex) {
             Thread.currentThread().interrupt();
@@ -170,6 +173,25 @@ public final class SecretRoutes {
         } finally {
             announcements.release();
         }
+    }
+
+    /** Returns the workers that cannot be asked, but may serve under the outage policy. */
+    private static Map<String, String> outOfReach(
+            final ClusterDirectory state, final String tenant) {
+        final Map<String, String> reasons = new TreeMap<>();
+        for (final String worker : state.strandedWorkers(tenant)) {
+            reasons.put(
+                    worker,
+                    "it is declared dead, but may serve until the outage policy's time is over; if it has stopped, run 'berth workers forget "
+                            + worker
+                            + "'");
+        }
+        if (state.hasHiddenBookings()) {
+            reasons.put(
+                    "(unknown)",
+                    "workers from before the restore may serve until the outage policy's time is over; stop those that have not registered again");
+        }
+        return reasons;
     }
 
     private static Document documentOf(final ClusterDirectory state, final String tenant) {
