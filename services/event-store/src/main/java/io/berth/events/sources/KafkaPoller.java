@@ -39,7 +39,7 @@ class KafkaPoller extends Poller {
     /** What is left to do on this thread for each call that has ended. */
     private final BlockingQueue<Runnable> results = new LinkedBlockingQueue<>();
 
-    private final KafkaPollBudget budget = new KafkaPollBudget();
+    final KafkaPollBudget budget = new KafkaPollBudget();
     private final KafkaReader reader = new KafkaReader(this);
     private int running;
 
@@ -144,7 +144,6 @@ class KafkaPoller extends Poller {
             }
             // The end of a call cannot interrupt a poll, so a busy thread waits for that instead.
             final boolean isIdle = reader.partitions().stream().allMatch(KafkaPartition::isEmpty);
-            budget.renew();
             final boolean hasRead = reader.read(isIdle ? IDLE_POLL_MS : 0);
             if (hasRead && failedConnections > 0) {
                 onRecovery();

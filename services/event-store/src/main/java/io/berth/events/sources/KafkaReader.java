@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -42,6 +43,9 @@ final class KafkaReader implements AutoCloseable {
 
     /** Kafka forgets an offset some days after its last commit, since the group has no members. */
     private static final long RENEW_MS = 3_600_000;
+
+    /** How many offsets each step of {@link #afterOldRecords} reads. */
+    private static final int SEARCH_OFFSETS = 1_000;
 
     /** Precedes the topic's ID in the metadata of a committed offset. */
     private static final String ID_PREFIX = "berth-topic-id=";
@@ -176,14 +180,63 @@ final class KafkaReader implements AutoCloseable {
         ask(limit -> consumer.offsetsForTimes(times, limit))
                 .forEach(
                         (id, first) -> {
-                            // A record that is dated in the future may be of any age.
-                            if (first != null
-                                    && !(isLatest
-                                            && first.timestamp() > System.currentTimeMillis())) {
+                            if (first == null) {
+                                return;
+                            }
+                            if (isLatest && first.timestamp() > System.currentTimeMillis()) {
+                                starts.put(id, afterOldRecords(id, first.offset(), starts.get(id)));
+                                consumer.assign(all);
+                            } else {
                                 starts.merge(id, first.offset(), Math::min);
                             }
                         });
         return starts;
+    }
+
+    /**
+     * Returns where the new records begin if the first candidate is dated in the future. That one
+     * is old only if an old record follows it. The search goes backwards, because it may be of any
+     * age.
+     */
+    private long afterOldRecords(final TopicPartition id, final long first, final long end) {
+        consumer.assign(Set.of(id));
+        consumer.resume(Set.of(id));
+        for (long to = end; to > first; to -= SEARCH_OFFSETS) {
+            final long start = afterOldRecordsIn(id, Math.max(first, to - SEARCH_OFFSETS), to);
+            if (start != KafkaPartition.NO_OFFSET) {
+                return start;
+            }
+        }
+        return Math.min(first, end);
+    }
+
+    /** Returns the offset after the last old record that precedes all new ones, or NO_OFFSET. */
+    private long afterOldRecordsIn(final TopicPartition id, final long from, final long to) {
+        long start = KafkaPartition.NO_OFFSET;
+        consumer.seek(id, from);
+        while (ask(limit -> consumer.position(id, limit)) < to) {
+            for (final ConsumerRecord<?, ?> record : ask(this::pollForProgress)) {
+                if (record.offset() < to && record.timestamp() < mapping.modifiedAtMs()) {
+                    start = record.offset() + 1;
+                } else if (record.timestamp() <= System.currentTimeMillis()) {
+                    return start;
+                }
+            }
+        }
+        return start;
+    }
+
+    private ConsumerRecords<ByteBuffer, ByteBuffer> pollForProgress(final Duration limit) {
+        final ConsumerRecords<ByteBuffer, ByteBuffer> records = poll(limit);
+        if (records.isEmpty() && records.nextOffsets().isEmpty()) {
+            throw new TimeoutException("no records arrived in " + limit.toSeconds() + " s");
+        }
+        return records;
+    }
+
+    private ConsumerRecords<ByteBuffer, ByteBuffer> poll(final Duration limit) {
+        poller.budget.renew();
+        return poller.memory.read(() -> consumer.poll(limit));
     }
 
     /**
@@ -233,7 +286,7 @@ final class KafkaReader implements AutoCloseable {
         awaited.removeAll(isPaused.get(true));
         final ConsumerRecords<ByteBuffer, ByteBuffer> records;
         try {
-            records = poller.memory.read(() -> consumer.poll(Duration.ofMillis(waitMs)));
+            records = poll(Duration.ofMillis(waitMs));
         } catch (final OffsetOutOfRangeException gone) {
             reset(gone);
             return false;
