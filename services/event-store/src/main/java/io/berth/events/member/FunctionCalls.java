@@ -93,7 +93,7 @@ final class FunctionCalls implements AutoCloseable {
         return call(id, () -> client.invoke(invocation(target, id, traceId, "", payload, null, 0)));
     }
 
-    private static Invocation invocation(
+    static Invocation invocation(
             final Target target,
             final String id,
             final String traceId,
