@@ -22,6 +22,7 @@ import io.berth.schemas.protocol.CreateFunctionDecoder;
 import io.berth.schemas.protocol.DeleteFunctionDecoder;
 import io.berth.schemas.protocol.DemandDecoder;
 import io.berth.schemas.protocol.DeployFunctionDecoder;
+import io.berth.schemas.protocol.DescribeCellEpochDecoder;
 import io.berth.schemas.protocol.DescribeFunctionDecoder;
 import io.berth.schemas.protocol.DescribeInvocationDecoder;
 import io.berth.schemas.protocol.DescribePolicyDecoder;
@@ -62,6 +63,7 @@ import io.berth.schemas.protocol.WorkerPulseDecoder;
 import io.berth.schemas.protocol.WorkerReportDecoder;
 import io.berth.schemas.protocol.WorkerResyncDecoder;
 import io.berth.wire.Grant;
+import io.berth.wire.Qualifier;
 import io.berth.wire.ServerLimits;
 import io.berth.wire.StructureCheck;
 import java.util.List;
@@ -118,6 +120,8 @@ final class Permissions {
                     DescribePolicyDecoder.TEMPLATE_ID ->
                     calls;
             case DemandDecoder.TEMPLATE_ID -> calls && heart.featureLevel() >= FeatureLevel.DEMAND;
+            case DescribeCellEpochDecoder.TEMPLATE_ID ->
+                    owns && heart.featureLevel() >= Qualifier.EPOCH_LEVEL;
             case HandoverDecoder.TEMPLATE_ID ->
                     owns
                             && heart.featureLevel() >= FeatureLevel.DEMAND

@@ -185,7 +185,10 @@ final class Versions {
     }
 
     private int nextNumber(final String tenant, final String name, final int last) {
-        int number = last;
+        int number =
+                state.level.isAtLeast(Qualifier.EPOCH_LEVEL)
+                        ? Math.max(last, Qualifier.versionFloor(state.cellEpoch()))
+                        : last;
         for (int i = 0; i < Qualifier.MAX_VERSIONS && number < Integer.MAX_VALUE; i++) {
             number++;
             if (core.functionService.find(tenant, name + ':' + number) == NONE) {

@@ -8,6 +8,7 @@ import io.berth.placement.message.OperatorRequests.CreateFunction;
 import io.berth.placement.message.OperatorRequests.InitialiseCell;
 import io.berth.placement.state.ClusterSettings;
 import io.berth.schemas.protocol.CreateFunctionEncoder;
+import io.berth.schemas.protocol.DescribeCellEpochEncoder;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.ResolveFunctionEncoder;
@@ -102,6 +103,23 @@ class AccessControlTest implements OpenSessions {
                                         Identity.generate().publicKey(),
                                         KeyRole.OWNER,
                                         "shop")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, OWNER, true", "6, CALLER, false", "5, OWNER, false"})
+    void shouldTellAnOwnerTheEpochThatNumbersItsLayers(
+            final int level, final KeyRole role, final boolean isAllowed) {
+        final PlacementStateMachine machine =
+                new PlacementStateMachine(EgressPublisher.over(this, null, null));
+        machine.newTerm(1, 1, 0, level);
+        final DescribeCellEpochEncoder message = new DescribeCellEpochEncoder();
+        message.wrapAndApplyHeader(new ExpandableArrayBuffer(), 0, new MessageHeaderEncoder());
+
+        assertEquals(
+                isAllowed,
+                new Permissions(machine)
+                        .wrap(message.buffer(), 0, message.limit())
+                        .allows(Grant.of("bob", Identity.generate().publicKey(), role, "shop")));
     }
 
     @Override

@@ -39,8 +39,11 @@ import io.berth.wire.Route;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class VersionRulesTest {
     private final Cell cell = Cell.started();
@@ -70,6 +73,24 @@ class VersionRulesTest {
         assertEquals(
                 INVALID_ARGUMENT, operator.put(FunctionMaker.named("f:1").code("c").maxQueued(9)));
         assertEquals(operator.resolve("f").functionId, operator.resolve("f:$LATEST").functionId);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 2", "6, 1000001"})
+    void shouldNotIssueANumberAgainThatARestoreMayHaveForgotten(final int level, final int next) {
+        final Cell restored = Cell.startedAtLevel(level);
+        final Publisher publisher = new Publisher(restored);
+        publisher.publish(f("a"));
+
+        restored.raise(0, 0, false);
+        publisher.publish(f("b"));
+        publisher.publish(f("c"));
+
+        assertEquals(
+                List.of("a", "b", "c"),
+                Stream.of(1, next, next + 1)
+                        .map(number -> publisher.describe("f:" + number).settings().code())
+                        .toList());
     }
 
     @Test

@@ -27,6 +27,11 @@ public record Qualifier(
     /** The maximum number of aliases of one function. */
     public static final int MAX_ALIASES = 64;
 
+    /** The feature level from which each cluster epoch has its own version numbers. */
+    public static final int EPOCH_LEVEL = 6;
+
+    private static final int VERSIONS_PER_EPOCH = 1_000_000;
+
     private static final Pattern ALIAS = Pattern.compile("(?![0-9]+$)[A-Za-z0-9_-]{1,128}");
     private static final Pattern SUFFIX = Pattern.compile(":[$A-Za-z0-9_-]{1,128}\\z");
 
@@ -37,6 +42,14 @@ public record Qualifier(
 
     public boolean isAlias() {
         return isAlias(name);
+    }
+
+    /**
+     * Returns the number above which versions of functions and layers count in a cluster epoch. A
+     * restore forgets the last numbers, and none may name other code than before.
+     */
+    public static int versionFloor(final int cellEpoch) {
+        return Math.max(0, cellEpoch - 1) * VERSIONS_PER_EPOCH;
     }
 
     /** Returns the version number as text, or {@code $LATEST} for 0. */

@@ -138,7 +138,8 @@ public final class LayerCatalog {
                         return null;
                     }
                     final ObjectNode last = objectIn(section, LAST);
-                    final long number = 1 + last.path(name).asLong(section.path(FLOOR).asLong());
+                    final long issued = last.path(name).asLong(section.path(FLOOR).asLong());
+                    final long number = 1 + Math.max(issued, storage.versionFloor());
                     last.put(name, number);
                     versions.set(Long.toString(number), stored);
                     published.set(LayerVersion.of(name, number, stored));

@@ -6,6 +6,7 @@ import io.berth.client.AdminReply;
 import io.berth.code.Archive;
 import io.berth.code.CodeClient;
 import io.berth.control.ControlException;
+import io.berth.wire.Qualifier;
 import java.io.IOException;
 
 /** Where a cluster keeps its tenants' files, and the digest of each tenant's document. */
@@ -18,6 +19,11 @@ public interface TenantStorage {
     static String needDocuments(final String feature) {
         return feature
                 + " need feature level 3: upgrade all nodes, run 'berth policy set --feature-level 3', and restart the nodes one by one";
+    }
+
+    /** Returns the {@link Qualifier#versionFloor} of the cluster, which is 0 until a restore. */
+    default int versionFloor() {
+        return 0;
     }
 
     /** Returns the digest of the tenant's document, or an empty string if it has none. */
@@ -39,6 +45,13 @@ public interface TenantStorage {
             @Override
             public boolean hasDocuments() {
                 return admin.ask(AdminClient::featureLevel) >= AdminDocuments.FEATURE_LEVEL;
+            }
+
+            @Override
+            public int versionFloor() {
+                return admin.ask(AdminClient::featureLevel) < Qualifier.EPOCH_LEVEL
+                        ? 0
+                        : Qualifier.versionFloor(admin.ask(AdminClient::cellEpoch).cellEpoch());
             }
 
             @Override

@@ -14,6 +14,7 @@ import io.berth.code.Manifest;
 import io.berth.code.SourceTree;
 import io.berth.control.ControlException;
 import io.berth.storage.Sha256;
+import io.berth.wire.Qualifier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,11 +44,17 @@ class LayerCatalogTest {
         final Map<String, byte[]> files = new HashMap<>();
         boolean hasDocuments = true;
         boolean losesNextReply;
+        int cellEpoch = 1;
         Step beforeNextChange = () -> {};
 
         @Override
         public boolean hasDocuments() {
             return hasDocuments;
+        }
+
+        @Override
+        public int versionFloor() {
+            return Qualifier.versionFloor(cellEpoch);
         }
 
         @Override
@@ -111,6 +118,20 @@ class LayerCatalogTest {
 
     private byte[] document() {
         return storage.get("shop", storage.digest("shop"));
+    }
+
+    @Test
+    void shouldNotIssueANumberAgainThatARestoreHasForgotten() throws IOException {
+        assertEquals(1, publish("old"));
+        final String backup = storage.digest("shop");
+        assertEquals(List.of(2L, 1L), List.of(publish("old"), publish("new")));
+
+        storage.digests.put("shop", backup);
+        storage.cellEpoch++;
+
+        assertEquals(
+                List.of(1_000_001L, 1_000_002L, 1_000_001L),
+                List.of(publish("old"), publish("old"), publish("new")));
     }
 
     @Test

@@ -109,7 +109,9 @@ final class FunctionRoutes {
                                 false,
                                 function -> {
                                     final FunctionSettings settings = plan.apply(function);
-                                    job.begin(function, publishes ? 1 : 0);
+                                    job.begin(
+                                            function,
+                                            publishes ? catalog.storage.versionFloor() + 1 : 0);
                                     return settings;
                                 });
                         return created(
