@@ -1,6 +1,6 @@
 package io.berth.wire;
 
-import java.security.SecureRandom;
+import io.berth.tls.Nonces;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -8,23 +8,23 @@ import java.util.concurrent.TimeUnit;
 
 /** Issues single-use random challenges, which prevent replay of requests. Thread-safe. */
 public final class Challenges {
-    private static final int BYTES = 32;
     private static final int MAX_OPEN = 4_096;
     private static final long VALID_NS = TimeUnit.SECONDS.toNanos(30);
-
-    private final SecureRandom random = new SecureRandom();
 
     /** The expiry time of each unused challenge, oldest first. */
     private final Map<String, Long> open = new LinkedHashMap<>();
 
     /** Returns a new challenge of 64 hex digits. */
-    public synchronized String issue() {
+    public String issue() {
+        return issue(Nonces.generate(null));
+    }
+
+    /** Returns a new nonce as a challenge. */
+    public synchronized String issue(final byte[] nonce) {
         if (open.size() == MAX_OPEN) {
             open.remove(open.keySet().iterator().next());
         }
-        final byte[] bytes = new byte[BYTES];
-        random.nextBytes(bytes);
-        final String challenge = HexFormat.of().formatHex(bytes);
+        final String challenge = HexFormat.of().formatHex(nonce);
         open.put(challenge, System.nanoTime() + VALID_NS);
         return challenge;
     }

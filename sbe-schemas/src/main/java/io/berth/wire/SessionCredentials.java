@@ -1,6 +1,7 @@
 package io.berth.wire;
 
 import io.berth.storage.Sha256;
+import io.berth.tls.Nonces;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -16,8 +17,8 @@ public final class SessionCredentials {
     /** The lowest stream id for the egress streams of sessions. */
     public static final int FIRST_ANSWER_STREAM = 1 << 16;
 
-    /** The number of random bytes in a challenge. */
-    public static final int NONCE_LENGTH = 32;
+    /** The length of a challenge's nonce in bytes. */
+    public static final int NONCE_LENGTH = Nonces.LENGTH;
 
     /** The length of a ticket's hash in bytes. */
     public static final int HASH_LENGTH = 32;
@@ -94,10 +95,15 @@ public final class SessionCredentials {
         return join(SIGN, nonce);
     }
 
+    /** Returns the nonce of a challenge, or null if it has none. */
+    public static byte[] nonceOf(final byte[] challenge) {
+        return after(SIGN, challenge, NONCE_LENGTH);
+    }
+
     /** Signs a challenge's nonce and the ticket's hash. Returns no bytes for other challenges. */
     public static byte[] response(
             final Identity identity, final byte[] challenge, final UUID ticket) {
-        final byte[] nonce = after(SIGN, challenge, NONCE_LENGTH);
+        final byte[] nonce = nonceOf(challenge);
         if (nonce == null) {
             return new byte[0];
         }

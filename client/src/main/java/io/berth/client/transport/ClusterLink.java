@@ -7,11 +7,13 @@ import io.aeron.cluster.client.EgressListener;
 import io.aeron.exceptions.AeronException;
 import io.aeron.exceptions.TimeoutException;
 import io.aeron.logbuffer.Header;
+import io.berth.config.IngressEndpoints;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.PeerVersionDecoder;
 import io.berth.schemas.protocol.PeerVersionEncoder;
 import io.berth.schemas.protocol.UndecodableDecoder;
+import io.berth.tls.ClusterTls;
 import io.berth.wire.SessionCredentials;
 import io.berth.wire.StructureCheck;
 import java.util.concurrent.TimeUnit;
@@ -90,6 +92,10 @@ public final class ClusterLink implements BalancerSession {
                         ctx.hastyAttemptNs(), System.nanoTime() ^ System.identityHashCode(this));
         this.login =
                 ctx.credentialsSupplier() instanceof Login own ? own : new Login(false, () -> null);
+        login.limitTo(
+                ctx.links() == null
+                        ? ClusterTls.of(IngressEndpoints.addresses(ctx.ingressEndpoints()))
+                        : ctx.links().choice().tls());
         this.conductor = ctx.aeron().conductorAgentInvoker();
         this.isDriverOfThisThread = ctx.aeron().context().driverAgentInvoker() != null;
     }

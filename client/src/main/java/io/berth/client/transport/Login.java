@@ -3,11 +3,14 @@ package io.berth.client.transport;
 import io.aeron.security.CredentialsSupplier;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.ResumeSessionEncoder;
+import io.berth.tls.ClusterTls;
+import io.berth.tls.Nonces;
 import io.berth.wire.Identity;
 import io.berth.wire.PublicKey;
 import io.berth.wire.Refusal;
 import io.berth.wire.SessionCredentials;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -24,6 +27,7 @@ public final class Login implements CredentialsSupplier {
     private byte[] challenge = {};
     private boolean hasSigned;
     private boolean isOperator;
+    private Predicate<byte[]> maySign = nonce -> true;
 
     /**
      * Creates a login.
@@ -46,6 +50,11 @@ public final class Login implements CredentialsSupplier {
         return login;
     }
 
+    /** Signs only the challenges of this cluster from now on. */
+    void limitTo(final ClusterTls cluster) {
+        maySign = cluster::maySign;
+    }
+
     @Override
     public byte[] encodedCredentials() {
         try {
@@ -61,7 +70,7 @@ public final class Login implements CredentialsSupplier {
     @Override
     public byte[] onChallenge(final byte[] encodedChallenge) {
         challenge = encodedChallenge;
-        if (identity == null) {
+        if (identity == null || isRelayed()) {
             return new byte[0];
         }
         if (ticket == null) {
@@ -69,6 +78,11 @@ public final class Login implements CredentialsSupplier {
         }
         hasSigned = true;
         return SessionCredentials.response(identity, challenge, ticket);
+    }
+
+    private boolean isRelayed() {
+        final byte[] nonce = SessionCredentials.nonceOf(challenge);
+        return nonce != null && !maySign.test(nonce);
     }
 
     /** Returns the key pair of the last session request, or null. */
@@ -92,6 +106,9 @@ public final class Login implements CredentialsSupplier {
 
     /** Returns why the last attempt's key was refused, with the remedy, or an empty string. */
     String refusal() {
+        if (isRelayed()) {
+            return Nonces.RELAYED;
+        }
         final Refusal refusal = SessionCredentials.refusalOf(challenge);
         return refusal == null ? "" : refusal.advice(publicKey());
     }

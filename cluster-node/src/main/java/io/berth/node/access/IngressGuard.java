@@ -90,6 +90,13 @@ public final class IngressGuard implements ControlledFragmentHandler {
                 && !links.isLinked(requester.sessionId());
     }
 
+    /** Returns {@link DatagramLinks#authorityShownTo} for the connect request being handled. */
+    byte[] authorityOfRequest() {
+        return links == null || requester == null
+                ? null
+                : links.authorityShownTo(requester.sessionId());
+    }
+
     /** Returns the response channel of the connect request being handled. */
     String responseChannel() {
         return responseChannel;

@@ -10,6 +10,7 @@ import io.berth.cluster.SessionLimits;
 import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.schemas.protocol.KeyRole;
+import io.berth.tls.Nonces;
 import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
 import io.berth.wire.PublicKey;
@@ -54,6 +55,9 @@ public final class SessionAuthenticator implements Authenticator {
         private boolean isOperator;
         private boolean isExcepted;
         private int nodeId;
+
+        /** The fingerprint of the CA that the peer has seen, or null if it has no link. */
+        private byte[] authority;
 
         /** The challenge to sign, or null if none was sent or the peer has been refused. */
         private byte[] nonce;
@@ -100,6 +104,7 @@ public final class SessionAuthenticator implements Authenticator {
                         ? Principal.NO_NODE
                         : NodeSession.memberAt(guard.responseChannel(), configuration.memberList());
         applicant.isExcepted = guard.isRequestExcepted();
+        applicant.authority = guard.authorityOfRequest();
         applicants.put(sessionId, applicant);
         guard.bindToRequest(sessionId);
     }
@@ -121,7 +126,7 @@ public final class SessionAuthenticator implements Authenticator {
             guard.onLoginOver(session.sessionId());
         } else if (!turnsAway(session, applicant, nowMs)) {
             if (hasToSign(applicant)) {
-                applicant.nonce = NodeAccess.newChallenge();
+                applicant.nonce = Nonces.generate(applicant.authority);
                 session.challenge(SessionCredentials.challenge(applicant.nonce));
             } else {
                 admit(session, NO_PRINCIPAL, nowMs);

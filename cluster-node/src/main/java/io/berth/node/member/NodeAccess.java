@@ -8,11 +8,9 @@ import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
 import io.berth.wire.Identity;
 import io.berth.wire.KeyPages;
-import io.berth.wire.SessionCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -33,8 +31,6 @@ public final class NodeAccess {
 
     /** The route by which the event store learns the keys. */
     public static final String LIST_PATH = "/key-list";
-
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final Path nodeDir;
     private final Consumer<String> log;
@@ -77,13 +73,6 @@ public final class NodeAccess {
 
     public void onCaughtUp() {
         hasCaughtUp = true;
-    }
-
-    /** Returns a random nonce for a peer to sign. */
-    public static byte[] newChallenge() {
-        final byte[] nonce = new byte[SessionCredentials.NONCE_LENGTH];
-        RANDOM.nextBytes(nonce);
-        return nonce;
     }
 
     public boolean requiresKeys() {

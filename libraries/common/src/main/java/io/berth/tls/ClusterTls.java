@@ -241,6 +241,15 @@ public final class ClusterTls {
                 && mismatch.isServerPlain();
     }
 
+    /** Returns whether a {@link Nonces nonce} from this cluster is not known to be another's. */
+    public boolean maySign(final byte[] nonce) {
+        try {
+            return !Nonces.namesAuthority(nonce) || isOn() && trust().isNamedBy(nonce);
+        } catch (final IOException withoutAuthority) {
+            return false;
+        }
+    }
+
     /** Returns the client for servers of this role. Call it only if TLS is on. */
     public TlsClient client(final ServerRole role) throws IOException {
         return trust().client(role);

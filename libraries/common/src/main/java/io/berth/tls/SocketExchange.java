@@ -31,7 +31,7 @@ final class SocketExchange extends HttpExchange {
     private final TimedSocket connection;
     private final InputStream in;
     private final OutputStream out;
-    private final boolean isEncrypted;
+    private final IssuedCertificate shown;
     private final Headers requestHeaders = new Headers();
     private final Headers responseHeaders = new Headers();
     private final String method;
@@ -52,17 +52,17 @@ final class SocketExchange extends HttpExchange {
     private boolean isChunked;
     private boolean isComplete;
 
-    /** Reads the request up to its body. */
+    /** Reads the request up to its body. {@code shown} is null for clear text. */
     SocketExchange(
             final TimedSocket connection,
             final InputStream in,
             final OutputStream out,
-            final boolean isEncrypted)
+            final IssuedCertificate shown)
             throws IOException {
         this.connection = connection;
         this.in = in;
         this.out = out;
-        this.isEncrypted = isEncrypted;
+        this.shown = shown;
         final Matcher request = REQUEST_LINE.matcher(readLine());
         require(request.matches());
         method = request.group(1);
@@ -115,8 +115,8 @@ final class SocketExchange extends HttpExchange {
         out.write(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    boolean isEncrypted() {
-        return isEncrypted;
+    IssuedCertificate shown() {
+        return shown;
     }
 
     /** Ends the response, and returns whether the connection can carry another request. */

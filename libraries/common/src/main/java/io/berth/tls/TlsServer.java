@@ -83,7 +83,15 @@ public final class TlsServer implements AutoCloseable {
 
     /** Whether a request arrived over TLS. */
     public static boolean isEncrypted(final HttpExchange exchange) {
-        return exchange instanceof SocketExchange own && own.isEncrypted();
+        return exchange instanceof SocketExchange own && own.shown() != null;
+    }
+
+    /** Returns a {@link Nonces nonce} for the sender of a request to sign. */
+    public static byte[] newNonce(final HttpExchange exchange) {
+        return Nonces.generate(
+                exchange instanceof SocketExchange own && own.shown() != null
+                        ? ClusterTls.fingerprint(own.shown().authority())
+                        : null);
     }
 
     private void accept() {
@@ -175,7 +183,7 @@ public final class TlsServer implements AutoCloseable {
         final HttpHandler chosen = isEncrypted || !isRequired ? handler : TlsServer::refuse;
         SocketExchange exchange;
         do {
-            exchange = new SocketExchange(connection, in, out, isEncrypted);
+            exchange = new SocketExchange(connection, in, out, shown);
             if (isEncrypted && shown != certificate.get()) {
                 // Clients learn of rotations and revocations only in a new handshake.
                 exchange.getResponseHeaders().set("Connection", "close");

@@ -28,6 +28,10 @@ public final class Trust {
     private final Path file;
     private final Map<ServerRole, TlsClient> clients = new EnumMap<>(ServerRole.class);
     private final Set<String> revoked = new HashSet<>();
+
+    /** The CAs of the nodes' valid chains. A connection may outlast a rotation. */
+    private final Set<String> shown = new HashSet<>();
+
     private String fingerprint;
 
     /** Null if only the fingerprint is known, as from a token. */
@@ -128,6 +132,7 @@ public final class Trust {
     synchronized void onNode(final X509Certificate[] chain, final CertificateMarks marks) {
         final X509Certificate last = chain[chain.length - 1];
         learnRevoked(marks);
+        shown.add(fingerprintOf(last));
         if (marks.isRotating()) {
             sightings++;
         } else if (authority != null && !authority.equals(last) && reaches(chain)) {
@@ -140,6 +145,11 @@ public final class Trust {
             clients.clear();
             store(former);
         }
+    }
+
+    /** Returns whether a nonce names a CA under which a node has proved itself to this process. */
+    synchronized boolean isNamedBy(final byte[] nonce) {
+        return shown.stream().anyMatch(one -> Nonces.names(nonce, HexFormat.of().parseHex(one)));
     }
 
     /** A node may lag, and anybody can replay its certificate, so the list only grows. */

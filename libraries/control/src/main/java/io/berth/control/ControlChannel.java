@@ -2,6 +2,7 @@ package io.berth.control;
 
 import io.berth.storage.Sha256;
 import io.berth.tls.ClusterTls;
+import io.berth.tls.Nonces;
 import io.berth.tls.ServerRole;
 import io.berth.tls.TlsClient;
 import io.berth.tls.TlsMismatch;
@@ -240,9 +241,16 @@ public final class ControlChannel {
         }
     }
 
-    private static String challengeOf(final HttpURLConnection answer) {
+    private String challengeOf(final HttpURLConnection answer) throws IOException {
         final String challenge = answer.getHeaderField(ControlGate.CHALLENGE);
-        return challenge != null && challenge.matches("[0-9a-f]{64}") ? challenge : null;
+        if (challenge == null || !challenge.matches("[0-9a-f]{64}")) {
+            return null;
+        }
+        if (!tls.maySign(HexFormat.of().parseHex(challenge))) {
+            answer.disconnect();
+            throw new ControlException(ControlException.REFUSED, Nonces.RELAYED);
+        }
+        return challenge;
     }
 
     private HttpURLConnection post(

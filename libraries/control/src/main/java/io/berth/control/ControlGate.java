@@ -3,6 +3,7 @@ package io.berth.control;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import io.berth.storage.Sha256;
+import io.berth.tls.TlsServer;
 import io.berth.wire.AccessList;
 import io.berth.wire.Challenges;
 import io.berth.wire.Grant;
@@ -114,7 +115,8 @@ public final class ControlGate {
             throws ControlException {
         final Headers headers = exchange.getRequestHeaders();
         final String challenge = headers.getFirst(CHALLENGE);
-        exchange.getResponseHeaders().set(CHALLENGE, challenges.issue());
+        exchange.getResponseHeaders()
+                .set(CHALLENGE, challenges.issue(TlsServer.newNonce(exchange)));
         final String ownKey = headers.containsKey(AGREE) ? identity().publicKey().toString() : null;
         if (ownKey != null) {
             exchange.getResponseHeaders().set(AGREE, ownKey);

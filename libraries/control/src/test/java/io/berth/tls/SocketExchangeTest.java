@@ -42,7 +42,7 @@ class SocketExchangeTest {
                             socket,
                             new ByteArrayInputStream(request.getBytes(ISO_8859_1)),
                             OutputStream.nullOutputStream(),
-                            true);
+                            null);
             final byte[] body = exchange.getRequestBody().readAllBytes();
             assertEquals(
                     Long.parseLong(

@@ -223,6 +223,18 @@ public final class DatagramLinks implements AutoCloseable {
     }
 
     /**
+     * Returns the fingerprint of the CA that the node has shown to the owner of this stream to its
+     * ingress, or null if the stream uses UDP. If the link has just closed, it is that of no CA.
+     */
+    public byte[] authorityShownTo(final int sessionId) {
+        final LinkPeer owner = ownerOfIngress(sessionId);
+        if (owner == null) {
+            return null;
+        }
+        return owner.link() == null ? new byte[0] : owner.link().ownAuthority();
+    }
+
+    /**
      * Returns whether the owner of this stream to the node's ingress may have a session's responses
      * sent to this address. Otherwise a caller could aim them at a Raft port or at another process.
      *

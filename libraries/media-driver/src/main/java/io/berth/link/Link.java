@@ -1,6 +1,7 @@
 package io.berth.link;
 
 import io.berth.tls.CertificateMarks;
+import io.berth.tls.ClusterTls;
 import io.berth.tls.IssuedCertificate;
 import java.io.EOFException;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
+import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
@@ -379,5 +381,11 @@ public final class Link {
         if (unwritten.length() > 0 && loop.runningNs() - wroteNs > BLOCKED_LIMIT_NS) {
             close("it has stopped reading");
         }
+    }
+
+    /** Returns the fingerprint of the CA of this end, which must be a node. */
+    byte[] ownAuthority() {
+        final Certificate[] chain = engine.getSession().getLocalCertificates();
+        return ClusterTls.fingerprint((X509Certificate) chain[chain.length - 1]);
     }
 }

@@ -23,6 +23,7 @@ import io.berth.client.BerthClient;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeClientContext;
 import io.berth.client.transport.ClientDriver;
+import io.berth.client.transport.LinkChoice;
 import io.berth.link.Dialer;
 import io.berth.link.FrameType;
 import io.berth.link.Link;
@@ -36,6 +37,7 @@ import io.berth.tls.ClusterTls;
 import io.berth.tls.LinkSettings;
 import io.berth.transport.SocketWaiter;
 import io.berth.wire.Identity;
+import io.berth.wire.SessionCredentials;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -125,6 +127,16 @@ class LinkGuardsTest {
 
         assertEquals(List.of(ingressPort()), intruder.respondingPorts.stream().distinct().toList());
         assertWorks(victim);
+    }
+
+    @Test
+    void shouldNameItsAuthorityInTheChallengeOfALogin() {
+        start("10.0.0.0/8");
+
+        final byte[] nonce = SessionCredentials.nonceOf(linked(operator).challenge);
+
+        assertTrue(LinkChoice.of(cluster.ingress()).tls().maySign(nonce));
+        assertFalse(ClusterTls.pinned(new byte[32]).maySign(nonce));
     }
 
     /** Returns the datagram with which the session itself would next ask to be closed. */

@@ -8,6 +8,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.aeron.security.CredentialsSupplier;
 import io.berth.client.transport.Login;
 import io.berth.concurrent.Await;
 import io.berth.schemas.protocol.BooleanType;
@@ -45,6 +46,9 @@ final class RawSession implements AutoCloseable {
     private final Deque<UnsafeBuffer> answers = new ArrayDeque<>();
     final AeronCluster session;
 
+    /** The last challenge of the login, or null. */
+    byte[] challenge;
+
     RawSession(final MediaDriver driver, final String ingress) {
         this(driver, ingress, null);
     }
@@ -63,13 +67,28 @@ final class RawSession implements AutoCloseable {
                                 .aeronDirectoryName(driverDirectory)
                                 .ingressChannel("aeron:udp?term-length=128k")
                                 .ingressEndpoints(ingress)
-                                .credentialsSupplier(new Login(false, () -> key))
+                                .credentialsSupplier(recording(new Login(false, () -> key)))
                                 .egressChannel("aeron:udp?term-length=128k|endpoint=127.0.0.1:0")
                                 .egressStreamId(SessionCredentials.newAnswerStream())
                                 .messageTimeoutNs(LIMIT.toNanos())
                                 .egressListener(
                                         (sessionId, timestamp, buffer, offset, length, frame) ->
                                                 keep(buffer, offset, length)));
+    }
+
+    private CredentialsSupplier recording(final Login login) {
+        return new CredentialsSupplier() {
+            @Override
+            public byte[] encodedCredentials() {
+                return login.encodedCredentials();
+            }
+
+            @Override
+            public byte[] onChallenge(final byte[] encoded) {
+                challenge = encoded;
+                return login.onChallenge(encoded);
+            }
+        };
     }
 
     static MediaDriver launchDriver() {
