@@ -335,10 +335,11 @@ public final class ClientDriver implements AutoCloseable {
 
     /** Another user must not pose as the user's own local cluster, which would get it payloads. */
     private static LocalUsers usersFor(final String ingressEndpoints) {
-        return LocalUsers.OF_PROCESS.isRestricted()
+        final LocalUsers given = LocalUsers.ofNode(ingressEndpoints.replaceFirst("^0=", ""));
+        return given.isRestricted()
                         || !LocalUsers.canBeChecked()
                         || KeyFinder.firstOwnKey(KeyFinder.localLinks(ingressEndpoints)) == null
-                ? LocalUsers.OF_PROCESS
+                ? given
                 : LocalUsers.parse("");
     }
 

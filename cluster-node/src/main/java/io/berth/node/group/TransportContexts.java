@@ -10,6 +10,7 @@ import io.aeron.driver.SendChannelEndpointSupplier;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.media.ControlMode;
 import io.aeron.driver.media.WildcardPortManager;
+import io.berth.config.LocalUsers;
 import io.berth.node.access.MemberNameResolver;
 import io.berth.node.access.MemberSenders;
 import io.berth.node.access.MemberSources;
@@ -47,7 +48,8 @@ final class TransportContexts {
         final MediaDriver.Context driver =
                 DriverSetup.newContext(
                                 dev ? ctx.waits().node() : null,
-                                ctx.hasClients() ? sources : sources.withClosedIngress())
+                                ctx.hasClients() ? sources : sources.withClosedIngress(),
+                                LocalUsers.ofNode(configuration.self().ingress()))
                         .aeronDirectoryName(configuration.aeronDir().toString())
                         .warnIfDirectoryExists(false)
                         .threadingMode(dev ? ThreadingMode.INVOKER : ThreadingMode.DEDICATED)

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
@@ -48,6 +49,9 @@ public final class LocalUsers {
 
     /** This is {@link #ANY} except in a process of a local cluster. */
     public static final LocalUsers OF_PROCESS = parse(System.getProperty(PROPERTY, ALL));
+
+    /** The nodes that run inside a user's program, by their ingress addresses. */
+    private static final Set<String> EMBEDDED = ConcurrentHashMap.newKeySet();
 
     private final Path tables;
 
@@ -89,6 +93,29 @@ public final class LocalUsers {
         return new LocalUsers(TABLES, users, others.isEmpty());
     }
 
+    /**
+     * Closes a node in this process, and this process's peers of it, to other users, unless {@link
+     * #PROPERTY} is set. Call it before they start, and close the result once they have stopped.
+     *
+     * @throws IllegalStateException if this system does not name the owners of sockets.
+     */
+    public static AutoCloseable restrictEmbedded(final String address) {
+        if (System.getProperty(PROPERTY) == null) {
+            if (!canBeChecked()) {
+                throw new IllegalStateException(
+                        "only Linux can keep this machine's other users out of the cluster: admit them with -D%s=%s"
+                                .formatted(PROPERTY, ALL));
+            }
+            EMBEDDED.add(address);
+        }
+        return () -> EMBEDDED.remove(address);
+    }
+
+    /** Returns whom the node with this ingress address, and its peers in this process, serve. */
+    public static LocalUsers ofNode(final String address) {
+        return EMBEDDED.contains(address) ? parse("") : OF_PROCESS;
+    }
+
     private static long ownUser() {
         try {
             return ((Number) Files.getAttribute(Path.of("/proc/self"), "unix:uid")).longValue();
@@ -109,6 +136,11 @@ public final class LocalUsers {
     /** Returns whether all code that this process gets is from its own user or from root. */
     public boolean isOwnerOnly() {
         return isOwnerOnly;
+    }
+
+    /** Returns whether to serve the user with this ID. */
+    public boolean admits(final long user) {
+        return admitted == null || admitted.contains(user);
     }
 
     /** Returns whether to serve an accepted connection. It may block for some milliseconds. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.config.IngressEndpoints;
+import io.berth.embedded.EmbeddedCluster;
 import io.berth.ops.local.LocalCluster;
 import io.berth.testing.Berth;
 import io.berth.testing.Program;
@@ -37,10 +38,9 @@ class OtherUsersTest {
     private Berth berth;
 
     @BeforeEach
-    void chooseCluster() {
+    void requireRoot() {
         Program.requireAll("setpriv", "curl", "python3");
         assumeTrue("root".equals(System.getProperty("user.name")), "this test needs root");
-        berth = BERTH.with("--dir", directory.resolve(".berth"));
     }
 
     @AfterEach
@@ -52,6 +52,7 @@ class OtherUsersTest {
 
     @Test
     void shouldServeOnlyItsOwnerUntilTheOwnerAllowsAnotherUser() throws IOException {
+        berth = BERTH.with("--dir", directory.resolve(".berth"));
         berth.ok("cluster start --nodes 1 --workers 1 --warm-up 0s");
         final Path code = directory.resolve("app.py");
         Files.writeString(code, "def handler(event, context): return 7");
@@ -64,13 +65,23 @@ class OtherUsersTest {
         for (final String port : portsOf(cluster)) {
             assertHas(curl(NOBODY, port), "--allow-user", " 403");
         }
-        assertLacks(listAsNobody(cluster), "default");
+        assertLacks(listAsNobody(cluster.ingress()), "default");
 
         berth.ok("cluster stop");
         assertHas(berth.ok("cluster start --allow-user nobody"), "allowed.users=" + NOBODY);
 
         assertHas(curl(NOBODY, url + CONFIGURATION), "private", " 200");
-        assertHas(listAsNobody(cluster), "default");
+        assertHas(listAsNobody(cluster.ingress()), "default");
+    }
+
+    @Test
+    void shouldServeNoOtherUserInAnEmbeddedCluster() {
+        try (EmbeddedCluster cluster = EmbeddedCluster.start()) {
+            cluster.deploy("shop/f", (payload, context) -> payload);
+
+            assertHas(BERTH.ok("tenants list --ingress", cluster.ingress()), "shop");
+            assertLacks(listAsNobody(cluster.ingress()), "shop");
+        }
     }
 
     private static List<String> portsOf(final LocalCluster cluster) {
@@ -97,12 +108,12 @@ class OtherUsersTest {
     }
 
     /** This command opens a session over UDP. */
-    private static String listAsNobody(final LocalCluster cluster) {
+    private static String listAsNobody(final String ingress) {
         final List<String> command =
                 BERTH.inChild(
                                 Path.of("/tmp"),
                                 "tenants list --connect-timeout 10s --ingress",
-                                cluster.ingress())
+                                ingress)
                         .builder()
                         .command();
         return Program.of(AS_NOBODY, command.toArray()).run().text();

@@ -6,6 +6,7 @@ import io.berth.client.BerthClient;
 import io.berth.client.FunctionSettings;
 import io.berth.code.FileTrees;
 import io.berth.config.JdkAccess;
+import io.berth.config.LocalUsers;
 import io.berth.config.ProcessProperties;
 import io.berth.node.PlacementContext;
 import io.berth.node.group.GroupHost;
@@ -34,8 +35,8 @@ import org.agrona.CloseHelper;
 
 /**
  * One node and one worker in this JVM, with the real state machine, Raft log and protocols. They
- * use free loopback ports and a temporary directory. Functions are objects of the test, so they can
- * share its state. All methods are thread-safe.
+ * use free loopback ports and a temporary directory, and serve no other user of the machine.
+ * Functions are objects of the test, so they can share its state. All methods are thread-safe.
  *
  * <p>The processes' log lines go to the {@link System.Logger} named {@code io.berth.embedded}, at
  * the level DEBUG.
@@ -81,6 +82,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         final KeyFile.Entry key = KeyFile.Entry.random("worker-0", 1);
         final NodeConfiguration node = configuration(directory, key);
         ingress = node.ingress();
+        parts.push(LocalUsers.restrictEmbedded(node.self().ingress()));
         parts.push(GroupHost.launch(new PlacementContext(node).log(this::log)));
         final EmbeddedWorker worker = own(new EmbeddedWorker(ingress, key, handlers, this::log));
         admin = own(AdminClient.connect(ingress, LIMIT));
