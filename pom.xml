@@ -73,6 +73,8 @@
     <prometheus.version>1.10.0</prometheus.version>
     <!-- HTTP of Runtime API and front end: trailers, back pressure, thousands of connections on one thread. -->
     <netty.version>4.2.21.Final</netty.version>
+    <!-- Asks Linux who owns a new connection to a local cluster. Java 17 cannot open a netlink socket. -->
+    <jna.version>5.19.1</jna.version>
     <!-- The web console shows the manual, which is written in Markdown. -->
     <commonmark.version>0.33.0</commonmark.version>
     <!-- The event store's state: sorted keys on disk, with checkpoints whose cost does not grow with the backlog. -->

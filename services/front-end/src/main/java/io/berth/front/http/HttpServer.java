@@ -201,7 +201,7 @@ public final class HttpServer implements AutoCloseable {
 
     /** Reads nothing from a connection until its user is known. */
     private void admit(final Channel channel, final Runnable accept) {
-        if (!users.isRestricted()) {
+        if (!users.isRestricted() || isKnownToBeAdmitted(channel)) {
             accept.run();
             return;
         }
@@ -218,6 +218,13 @@ public final class HttpServer implements AutoCloseable {
                             channel.config().setAutoRead(true);
                         },
                         channel.eventLoop());
+    }
+
+    /** Spares an admitted user the slow look-up, which decides all other cases. */
+    private boolean isKnownToBeAdmitted(final Channel channel) {
+        return channel.localAddress() instanceof InetSocketAddress own
+                && channel.remoteAddress() instanceof InetSocketAddress peer
+                && users.admits(SocketOwners.find(peer, own));
     }
 
     private void accept(
