@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.concurrent.Await;
+import io.berth.config.ProcessProperties;
 import io.berth.metrics.HttpAddress;
 import io.berth.metrics.MetricsServer;
 import io.berth.metrics.MetricsSettings;
+import io.berth.metrics.MetricsToken;
 import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
 import io.berth.testing.Output;
@@ -102,15 +104,35 @@ class MetricsOverTlsTest implements Monitored {
         assertTrue(curl("/metrics").ok().contains("shop"));
     }
 
+    @Test
+    void shouldTakeTheTokenOnlyOverTlsByDefault() throws IOException {
+        Files.writeString(directory.resolve(MetricsToken.FILE), "open-sesame");
+        final Path file =
+                Files.writeString(directory.resolve("node.properties"), "berth.tls=required");
+        final MetricsSettings read = MetricsSettings.read(ProcessProperties.load(file));
+        start(
+                new MetricsSettings(
+                        read.key(), new InetSocketAddress("0.0.0.0", 0), read.tls(), read.token()));
+        awaitLog("has a TLS certificate");
+        final String plain = "http://127.0.0.1:" + server.port() + "/metrics";
+
+        assertTrue(curl("/metrics", "--oauth2-bearer open-sesame").ok().contains("shop"));
+        assertTrue(probe("/metrics").contains("berth_metrics_withheld 1"));
+        assertEquals(
+                "a scrape with a token requires TLS: use https with the cluster's ca.crt and the server name berth.invalid\n",
+                Program.of("curl -sS --noproxy * --oauth2-bearer open-sesame", plain).ok());
+    }
+
     private void start(final TlsSettings.Mode mode) {
+        start(
+                new MetricsSettings(
+                        HttpAddress.KEY, new InetSocketAddress("127.0.0.1", 0), mode, null));
+    }
+
+    private void start(final MetricsSettings settings) {
         server =
                 MetricsServer.start(
-                        new MetricsSettings(
-                                HttpAddress.KEY, new InetSocketAddress("127.0.0.1", 0), mode, null),
-                        this,
-                        this::issue,
-                        log::add,
-                        IllegalStateException::new);
+                        settings, this, this::issue, log::add, IllegalStateException::new);
     }
 
     private IssuedCertificate issue() throws IOException {
@@ -127,8 +149,12 @@ class MetricsOverTlsTest implements Monitored {
     }
 
     private Output curl(final String path) {
+        return curl(path, "-sS");
+    }
+
+    private Output curl(final String path, final String options) {
         return Program.of(
-                        "curl -sS --noproxy * --cacert",
+                        "curl -sS " + options + " --noproxy * --cacert",
                         directory.resolve("ca.crt"),
                         "--connect-to",
                         "::127.0.0.1:" + server.port(),

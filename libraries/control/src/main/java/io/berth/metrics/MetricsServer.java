@@ -38,6 +38,7 @@ public final class MetricsServer implements AutoCloseable {
                     BackgroundThread.daemons("berth-http"));
     private final Monitored process;
     private final boolean requiresTls;
+    private final boolean hasTls;
     private final MetricsToken token;
     private final boolean isOnLoopback;
     private final AutoCloseable server;
@@ -59,7 +60,7 @@ public final class MetricsServer implements AutoCloseable {
                         settings.address().getHostString(), settings.address().getPort());
         token = settings.token();
         isOnLoopback = !address.isUnresolved() && address.getAddress().isLoopbackAddress();
-        final boolean hasTls = settings.tls() != TlsSettings.Mode.OFF;
+        hasTls = settings.tls() != TlsSettings.Mode.OFF;
         if (!hasTls && !LocalUsers.OF_PROCESS.isRestricted()) {
             final HttpServer plain = HttpServers.bind(address);
             plain.setExecutor(threads);
@@ -135,10 +136,12 @@ public final class MetricsServer implements AutoCloseable {
     }
 
     private void sendMetrics(final HttpExchange exchange) throws IOException {
-        if (!requiresTls || TlsServer.isEncrypted(exchange)) {
-            final boolean namesTenants =
-                    isOnLoopback
-                            || token.isIn(exchange.getRequestHeaders().getFirst("Authorization"));
+        final String authorization = exchange.getRequestHeaders().getFirst("Authorization");
+        // A scraper that sends its token in clear text must fail, so that somebody corrects it.
+        final boolean needsTls = requiresTls || hasTls && !isOnLoopback && authorization != null;
+        final String subject = requiresTls ? "/metrics" : "a scrape with a token";
+        if (!needsTls || TlsServer.isEncrypted(exchange)) {
+            final boolean namesTenants = isOnLoopback || token.isIn(authorization);
             final Samples samples = new Samples(namesTenants);
             samples.add(
                     "berth_metrics_withheld",
@@ -149,12 +152,14 @@ public final class MetricsServer implements AutoCloseable {
             say(
                     exchange,
                     TlsServer.UPGRADE_REQUIRED,
-                    "/metrics requires TLS, but this process has no certificate yet: its log says why");
+                    subject
+                            + " requires TLS, but this process has no certificate yet: its log says why");
         } else {
             say(
                     exchange,
                     TlsServer.UPGRADE_REQUIRED,
-                    "/metrics requires TLS: use https with the cluster's ca.crt and the server name berth.invalid");
+                    subject
+                            + " requires TLS: use https with the cluster's ca.crt and the server name berth.invalid");
         }
     }
 

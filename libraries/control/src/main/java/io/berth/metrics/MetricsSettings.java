@@ -10,7 +10,8 @@ import java.net.InetSocketAddress;
  *
  * @param key the setting that gives the address.
  * @param address unresolved, or null if the process has no port for metrics.
- * @param tls applies only to {@code /metrics}: probes may always use clear text.
+ * @param tls applies only to {@code /metrics}: probes may always use clear text. Unless it is off,
+ *     the token counts only over TLS.
  * @param token null if there is no port.
  */
 public record MetricsSettings(
@@ -27,9 +28,13 @@ public record MetricsSettings(
 
     /** Takes the address from this key. Throws {@link ConfigurationException}. */
     public static MetricsSettings read(final ProcessProperties properties, final String key) {
+        final boolean hasCertificates = TlsSettings.read(properties).isOn();
         final TlsSettings.Mode tls =
-                properties.choice(TLS, TlsSettings.Mode.class, TlsSettings.Mode.OFF);
-        if (tls != TlsSettings.Mode.OFF && !TlsSettings.read(properties).isOn()) {
+                properties.choice(
+                        TLS,
+                        TlsSettings.Mode.class,
+                        hasCertificates ? TlsSettings.Mode.OPTIONAL : TlsSettings.Mode.OFF);
+        if (tls != TlsSettings.Mode.OFF && !hasCertificates) {
             throw new ConfigurationException(
                     "%s=%s needs TLS in the cluster: set %s as docs/operate/encryption.md describes"
                             .formatted(TLS, properties.text(TLS), TlsSettings.KEY));

@@ -100,7 +100,7 @@ class AutoscalingGuideTest {
                 """
                 mkdir bin; touch machines
                 echo 'cat machines' >bin/list-machines
-                echo 'echo 10.0.0.2 >>machines; echo "created with $1"' >bin/create-machine
+                echo 'echo 10.0.0.2 >>machines; echo "created with $(cat)"' >bin/create-machine
                 echo ': >machines; echo "deleted $1"' >bin/delete-machine
                 chmod +x bin/*
                 echo "scrape_configs: [{job_name: berth-node, scrape_interval: 1s, static_configs: [{targets: ['10.0.0.1:20111'], labels: {cell: prod}}]}]" >prometheus.yml
@@ -161,8 +161,13 @@ class AutoscalingGuideTest {
 
     private void awaitCalls(final int count) {
         server.await(
-                "curl -s -H \"Authorization: Bearer $(cat /etc/berth/metrics.token)\" 10.0.0.1:20111/metrics",
+                scrape("10.0.0.1:20111"),
                 "berth_function_in_flight\\{function=\"far\".*} " + count + ".0");
+    }
+
+    private static String scrape(final String address) {
+        return "curl -s -H \"Authorization: Bearer $(cat /etc/berth/metrics.token)\" --cacert /etc/berth/ca.crt --connect-to ::%s https://berth.invalid/metrics"
+                .formatted(address);
     }
 
     private void leaveDuringCalls() {
@@ -173,9 +178,9 @@ class AutoscalingGuideTest {
         awaitCalls(1);
         server.run(1, "curl -s 10.0.0.1:20111/metrics 10.0.0.2:20210/metrics | grep tenant=");
         assertFinds(
-                server.run(
-                        "curl -s -H \"Authorization: Bearer $(cat /etc/berth/metrics.token)\" 10.0.0.2:20210/metrics"),
-                "berth_metrics_withheld 0");
+                server.run("curl -s -H 'Authorization: Bearer any' 10.0.0.2:20210/metrics"),
+                "a scrape with a token requires TLS");
+        server.await(scrape("10.0.0.2:20210"), "berth_metrics_withheld 0");
         assertEquals("600 berth\n", machine.run("stat -c '%a %U' /etc/berth/metrics.token"));
         startCall("brief", 8);
         awaitCalls(2);

@@ -150,6 +150,7 @@ class InstalledClusterTest {
         final String own =
                 Files.readString(settings)
                         .replace("15s", "2s")
+                        .replaceAll(" +(scheme|tls_config): .*\n", "")
                         .replaceFirst("\\[.*:20111]", nodeHttp.toString())
                         .replaceFirst("\\[.*:20151]", "[]")
                         .replaceFirst("\\[.*:20112]", "[]")

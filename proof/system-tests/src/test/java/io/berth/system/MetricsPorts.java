@@ -58,13 +58,9 @@ final class MetricsPorts {
         }
     }
 
-    /** Runs Prometheus with the shipped file, in which it enables the lines for TLS. */
+    /** Runs Prometheus with the shipped file. */
     void assertPrometheusScrapes(final Path directory, final Path authority) throws IOException {
-        String settings =
-                Files.readString(SHIPPED.resolve("prometheus.yml"))
-                        .replace("15s", "1s")
-                        .replaceAll("#(scheme|tls_config):", "$1:")
-                        .replace("/etc/prometheus/berth-ca.crt", authority.toString());
+        String settings = Files.readString(SHIPPED.resolve("prometheus.yml")).replace("15s", "1s");
         for (final Map.Entry<Integer, Integer> port : ports.entrySet()) {
             settings =
                     settings.replaceFirst(
@@ -74,6 +70,7 @@ final class MetricsPorts {
         assertFalse(settings.contains("10.0."), settings);
         Files.writeString(directory.resolve("prometheus.yml"), settings);
         Files.writeString(directory.resolve("berth-metrics.token"), MetricsToken.generate());
+        Files.copy(authority, directory.resolve("berth-ca.crt"));
         Files.copy(SHIPPED.resolve("alerts.yml"), directory.resolve("alerts.yml"));
         final InetSocketAddress api = new InetSocketAddress("127.0.0.1", new FreePorts().next());
         // Debian's build would otherwise use the host's own settings and data.
