@@ -136,7 +136,8 @@ class NarrowNetworkTest {
         final String key = find(operator.run("berth keys make"), "berth-public-\\S+");
         // The operator knows only one node, and so must follow redirections through its firewall.
         operator.run("echo 'prod = %s:20110' >~/.config/berth/cells".formatted(address(0)));
-        servers.forEach(host -> host.run("berth node init --operator " + key + nodes()));
+        servers.forEach(
+                host -> host.run("berth node init --allow-clear-text --operator " + key + nodes()));
         for (final TestHost host : servers.subList(0, 2)) {
             start(host, "node");
             start(host, "events");

@@ -35,7 +35,9 @@ class SecondAddressTest {
                                 host.run(
                                         "ip address add fd00::%s/64 dev eth0 nodad; ip address add %s dev eth0"
                                                 .formatted(id + 1, added.formatted(id)));
-                                host.run("berth node init --open --nodes " + nodes);
+                                host.run(
+                                        "berth node init --allow-clear-text --open --nodes "
+                                                + nodes);
                                 host.start("node");
                             });
 

@@ -11,6 +11,7 @@ import io.berth.ops.join.MasterKeyCommand;
 import io.berth.ops.network.PortTable.Opening;
 import io.berth.ops.setup.EventsInitCommand;
 import io.berth.ops.setup.SetUpCommand;
+import io.berth.tls.LinkSettings;
 import io.berth.wire.Identity;
 import io.berth.wire.PublicKey;
 import java.io.IOException;
@@ -70,6 +71,12 @@ public final class NodeCommand {
                         "Set up no operator: anyone who can reach the new cluster has full access.")
         private boolean open;
 
+        @Option(
+                names = "--allow-clear-text",
+                description =
+                        "Set up a node of a cluster without links, whose calls and Raft log anyone on the network can read and forge.")
+        private boolean allowsClearText;
+
         InitCommand() {
             super("node");
         }
@@ -106,7 +113,7 @@ public final class NodeCommand {
             final String served =
                     httpAddress(settings, formerHttpAddress(settings, place), self.plus(1));
             checkChanges(settings);
-            write(settings, NodeConfiguration::load);
+            write(settings, draft -> check(NodeConfiguration.load(draft), settings, self));
             final Path data = NodeConfiguration.load(file()).nodeDir();
             serviceUser(output).makeDirectory(data);
             final Path key = data.resolve(NodeAccess.KEY_FILE);
@@ -117,6 +124,17 @@ public final class NodeCommand {
             printNextSteps(settings, nodes, self, served);
             out.printf("%nAsynchronous invocations and schedules also need the event store.%n");
             EventsInitCommand.follow(file(), output);
+        }
+
+        private void check(
+                final NodeConfiguration node, final HostSettings settings, final HostAddress self) {
+            Checks.check(
+                    allowsClearText
+                            || self.isLoopback()
+                            || settings.stored(MEMBERS) != null
+                            || settings.stored(LinkSettings.KEY) != null
+                            || node.access().tls().links().isRequired(),
+                    "this node would send calls and its Raft log in clear text: first run 'berth node master-key' for a new cluster or copy the cluster's master.key and ca.crt here, or add --allow-clear-text");
         }
 
         private void printNextSteps(

@@ -69,7 +69,7 @@ public record HostAddress(String host, int port) {
         return all;
     }
 
-    private boolean isLoopback() {
+    public boolean isLoopback() {
         return host.startsWith("127.") || host.equals("[0:0:0:0:0:0:0:1]");
     }
 

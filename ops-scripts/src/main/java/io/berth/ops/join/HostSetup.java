@@ -102,7 +102,8 @@ final class HostSetup {
             final String firstKey =
                     HostService.NODE.stored(
                             "berth.keys.operator", Identity.generate().publicKey().toString());
-            run("node init" + common + " --operator " + firstKey, List.of());
+            // The transport is chosen below.
+            run("node init --allow-clear-text" + common + " --operator " + firstKey, List.of());
         }
         if (roles.contains(HostRole.WORKER)) {
             run(

@@ -8,6 +8,7 @@ import io.berth.errors.Errors;
 import io.berth.errors.UserError;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.WritingCommand;
+import io.berth.tls.LinkSettings;
 import io.berth.tls.PemFile;
 import io.berth.tls.TlsSettings;
 import java.io.IOException;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Option;
         name = "master-key",
         description = {
             "Creates the master key for TLS and secrets, in a cluster that was set up by hand.",
-            "Run it on one node's host. Then copy the key to the other nodes' hosts, and run it there too. It keeps an existing key, and writes ca.crt next to the settings."
+            "Run it on one node's host. Then copy the key to the other nodes' hosts, and run it there too. It keeps an existing key, and writes ca.crt next to the settings. Before 'node init', it makes the new cluster require links."
         })
 public final class MasterKeyCommand extends WritingCommand {
     @Option(
@@ -35,9 +36,12 @@ public final class MasterKeyCommand extends WritingCommand {
     public void run() {
         try {
             final Path directory = config.toAbsolutePath().getParent();
+            final ProcessProperties settings =
+                    Files.exists(config) ? ProcessProperties.load(config) : null;
             final Path file =
-                    ProcessProperties.load(config)
-                            .pathOrSibling(MasterKeyFile.KEY, MasterKeyFile.NAME);
+                    settings == null
+                            ? directory.resolve(MasterKeyFile.NAME)
+                            : settings.pathOrSibling(MasterKeyFile.KEY, MasterKeyFile.NAME);
             final boolean isNew = !Files.exists(file);
             Checks.check(
                     !isNew || !Files.exists(directory.resolve(HostFiles.AUTHORITY)),
@@ -49,7 +53,7 @@ public final class MasterKeyCommand extends WritingCommand {
             HostFiles.writeAuthority(
                     directory,
                     PemFile.format(key.trusted()),
-                    TlsSettings.read(ProcessProperties.load(config)).links(),
+                    settings == null ? LinkSettings.REQUIRED : TlsSettings.read(settings).links(),
                     output);
             out.printf(
                     "%s the master key with the ID %s. All nodes need the same one, and all hosts need %s%n%s%n",

@@ -51,7 +51,7 @@ class SetUpCommandTest {
         final String said =
                 run(
                         0,
-                        "node init --id 1 --operator "
+                        "node init --allow-clear-text --id 1 --operator "
                                 + Identity.generate().publicKey()
                                 + " --nodes",
                         " 0=192.0.2.1:20110, 192.0.2.2; 192.0.2.3,");
@@ -74,6 +74,16 @@ class SetUpCommandTest {
         assertLacks(text, "192.0.2.3");
         assertEquals(9, NodeConfiguration.load(file()).maxSessions());
         assertEquals(key, Files.readString(directory.resolve("my data/node.key")));
+    }
+
+    @Test
+    void shouldEncryptANewClusterWhoseMasterKeyCameFirst() {
+        BERTH.ok("node master-key --config", file());
+
+        assertHas(run(0, "node init --open --id 0 --nodes " + NODES), "TCP 20115");
+
+        assertTrue(NodeConfiguration.load(file()).access().tls().isRequired());
+        assertTrue(NodeConfiguration.load(file()).access().tls().links().isRequired());
     }
 
     @Test
@@ -102,6 +112,7 @@ class SetUpCommandTest {
                 "node init --open --nodes 0.0.0.0 | not the address of one host",
                 "node init --open --nodes 10.0.1 | not the address of one host",
                 "node init --open --nodes ::1 --id 1 | --id is 0 to 0",
+                "node init --open --id 0 --nodes 192.0.2.1 | or add --allow-clear-text",
                 "node init --open --nodes ::1 --http 80 | berth.http.address=80 is not allowed",
                 "worker join w --nodes 127.0.0.1 --isolation none | berth.worker.isolation=none is not allowed",
                 "worker join w --nodes 127.0.0.1 --zone 64 | berth.worker.zone=64 is not allowed",
@@ -125,7 +136,7 @@ class SetUpCommandTest {
         """)
     void shouldLetAnHttpAddressFollowTheAddressThatItWasMadeFrom(
             final String command, final String before, final String expected) {
-        run(0, command + " " + before);
+        run(0, command.replace("--open", "--open --allow-clear-text") + " " + before);
         run(0, command + " 192.0.2.9 --update");
 
         assertEquals(expected, new HostSettings(file()).stored("berth.http.address"));
@@ -140,14 +151,14 @@ class SetUpCommandTest {
                 "127.0.0.1:65530 | 0=127.0.0.1:65490"
             })
     void shouldGiveTheEventStorePortsThatNoNodeHas(final String nodes, final String members) {
-        run(0, "node init --open --id 0 --nodes " + nodes);
+        run(0, "node init --open --allow-clear-text --id 0 --nodes " + nodes);
 
         assertEquals(members, MemberSettings.load(MemberSettings.fileFor(file())).ingress());
     }
 
     @Test
     void shouldMoveOnlyTheMemberWhoseNodeHasMoved() throws IOException {
-        run(0, "node init --open --id 0 --nodes " + NODES);
+        run(0, "node init --open --allow-clear-text --id 0 --nodes " + NODES);
         final Path member = MemberSettings.fileFor(file());
         Files.writeString(member, Files.readString(member).replace("2:20150", "2:7000"));
 
