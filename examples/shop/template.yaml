@@ -14,6 +14,7 @@ Globals:
     Environment:
       Variables:
         CURRENCY: !Ref Currency
+        BERTH_ALLOW_OTHER_RUNTIME: "true" # the code runs on any version of Node
 
 Resources:
   Products:

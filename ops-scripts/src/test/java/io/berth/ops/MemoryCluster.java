@@ -23,6 +23,7 @@ import io.berth.control.ControlRoute;
 import io.berth.control.EventStoreAddress;
 import io.berth.control.Fields;
 import io.berth.control.RouteTable;
+import io.berth.control.RuntimeInventory;
 import io.berth.events.wire.Cbor;
 import io.berth.events.wire.Operation;
 import io.berth.front.access.LoopbackAuthenticator;
@@ -76,6 +77,7 @@ final class MemoryCluster implements AutoCloseable {
 
     volatile boolean hasEventStore = true;
     volatile boolean isEventStoreDown;
+    volatile RuntimeInventory runtimes = RuntimeInventory.UNKNOWN;
 
     final MemoryBalancer balancer;
     final ImageImports imports;
@@ -185,6 +187,7 @@ final class MemoryCluster implements AutoCloseable {
                         request.answer(
                                 files.getOrDefault(request.parameter("digest"), new byte[1])));
         add.accept(CodeClient.HOLD, this::hold);
+        add.accept(RuntimeInventory.PATH, request -> request.answerJson(runtimes));
         add.accept("/tenant", request -> request.answerJson(Map.of()));
         for (final Operation operation : Operation.values()) {
             add.accept(operation.path(), request -> serve(operation, request));

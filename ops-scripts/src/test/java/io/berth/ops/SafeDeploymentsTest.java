@@ -4,6 +4,7 @@ import static io.berth.ops.MemoryCluster.assertSays;
 import static io.berth.testing.Texts.assertHasRow;
 import static io.berth.testing.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.FunctionName;
@@ -11,6 +12,7 @@ import io.berth.catalog.Change;
 import io.berth.catalog.ServerFunctions;
 import io.berth.catalog.SiteCatalog;
 import io.berth.catalog.TenantDocuments;
+import io.berth.control.RuntimeInventory;
 import io.berth.events.Outcome;
 import io.berth.events.Schedule;
 import io.berth.events.Target;
@@ -19,6 +21,7 @@ import io.berth.placement.state.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -348,5 +351,59 @@ class SafeDeploymentsTest {
         cluster.shown("f").ok();
         assertSays(0, "--reset", cluster.berth("functions delete f --force"));
         assertEquals(404, cluster.shown("f").status());
+    }
+
+    private void offerOnlyPython39(final boolean allowsOthers) {
+        cluster.runtimes =
+                new RuntimeInventory(
+                        List.of(new RuntimeInventory.Entry("python3.9", true, false, List.of())),
+                        true,
+                        List.of("x86_64"),
+                        allowsOthers);
+    }
+
+    @Test
+    void shouldRefuseATemplateWhoseVersionNoWorkerHas() throws IOException {
+        offerOnlyPython39(false);
+        final Path project = write("shop", function("F", ""));
+        assertSays(
+                1,
+                "no worker has python3.11: run 'berth runtimes install python3.11'",
+                deploy(project, "--force"));
+        assertEquals(404, cluster.shown("backend-F").status());
+
+        deploy(
+                        write(
+                                "shop",
+                                function(
+                                        "F",
+                                        "Environment: {Variables: {BERTH_ALLOW_OTHER_RUNTIME: true}}")))
+                .ok();
+        offerOnlyPython39(true);
+        deploy(write("shop", function("F", ""))).ok();
+    }
+
+    @Test
+    void shouldRefuseAFunctionWhoseVersionOrArchitectureNoWorkerHas() throws IOException {
+        offerOnlyPython39(false);
+        final Path code = write("shop").resolve("code");
+        final String create = "functions create f --handler app.handler --runtime ";
+        assertSays(
+                2,
+                "BERTH_ALLOW_OTHER_RUNTIME=true",
+                cluster.berth(create + "python3.11 --code", code));
+        assertSays(
+                2,
+                "no worker has the architecture arm64",
+                cluster.berth(create + "python --architecture arm64 --code", code));
+        cluster.berth(create + "python3.9 --code", code).ok();
+
+        final MemoryCluster.Result changed =
+                cluster.api("PUT", "f/configuration", "{'Runtime': 'python3.11'}");
+        assertEquals(400, changed.status());
+        assertTrue(changed.out().contains("berth runtimes install python3.11"), changed::out);
+        cluster.berth(
+                        "functions update f --runtime python3.11 --env BERTH_ALLOW_OTHER_RUNTIME=true")
+                .ok();
     }
 }

@@ -9,10 +9,9 @@ import io.berth.control.RuntimeInventory;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 
 /** Serves the {@link RuntimeInventory} of all workers to a tenant's owner. */
@@ -47,14 +46,18 @@ public final class RuntimesRoute implements ControlRoute {
     private RuntimeInventory gather() throws IOException, InterruptedException {
         final List<WorkerContact> asked =
                 service.workersWithCode().stream().filter(one -> !WorkerPoll.isDead(one)).toList();
-        final Set<RuntimeInventory.Entry> found = new LinkedHashSet<>();
+        final List<RuntimeInventory> parts = new ArrayList<>();
         final Map<String, String> unanswered =
                 new WorkerPoll<>(
                                 RuntimeInventory.PATH,
                                 LIMIT,
                                 RuntimeInventory.class,
-                                (worker, part) -> found.addAll(part.interpreters()))
+                                (worker, part) -> parts.add(part))
                         .ask(asked, worker -> Map.of());
-        return new RuntimeInventory(List.copyOf(found), !asked.isEmpty() && unanswered.isEmpty());
+        return new RuntimeInventory(
+                parts.stream().flatMap(part -> part.interpreters().stream()).distinct().toList(),
+                !asked.isEmpty() && unanswered.isEmpty(),
+                parts.stream().flatMap(part -> part.architectures().stream()).distinct().toList(),
+                parts.stream().anyMatch(RuntimeInventory::allowsOthers));
     }
 }

@@ -39,6 +39,9 @@ public final class FunctionDefinition {
     public String region = Arn.DEFAULT_REGION;
     public Map<String, String> environment = Map.of();
 
+    /** Whether {@link #store} refuses a version or architecture that no worker has. */
+    public boolean checksRuntime = true;
+
     /**
      * Variables that are stored as plain text. They stay so until they change, whatever they look
      * like.
@@ -202,6 +205,10 @@ public final class FunctionDefinition {
         final RuntimeChoice choice =
                 FunctionFiles.access(
                         () -> WorkerLabels.choose(catalog.nodes, settings, manifest, warnings));
+        if (checksRuntime && !choice.isMet()) {
+            WorkerLabels.requireRuntime(catalog.nodes, manifest);
+        }
+        choice.warnings().forEach(warnings);
         return FunctionFiles.access(
                 () -> Deployment.store(catalog.code, settings, manifest, upload, choice));
     }

@@ -3,16 +3,20 @@ package io.berth.catalog;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.client.FunctionSettings;
 import io.berth.code.Manifest;
+import io.berth.code.OtherRuntime;
 import io.berth.code.RuntimeChoice;
 import io.berth.code.RuntimeLabels;
 import io.berth.code.SandboxOptions;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlJson;
+import io.berth.control.RuntimeInventory;
+import io.berth.errors.UserError;
 import io.berth.wire.LabelText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -28,7 +32,7 @@ public final class WorkerLabels {
     /**
      * Chooses the function's labels. Blocks, and does not fail if the workers are unknown.
      *
-     * @param warnings receives all warnings, including those of the choice.
+     * @param warnings receives a warning if the workers are unknown.
      */
     public static RuntimeChoice choose(
             final AnyNode nodes,
@@ -43,13 +47,33 @@ public final class WorkerLabels {
             if (!manifest.isImage()
                     && (!options.runtimeName().isEmpty() || !options.architecture().isEmpty())) {
                 warnings.accept(
-                        "the function may run on any version and architecture until it is deployed again, because the workers' labels are unknown: "
+                        "the function may go to workers that lack its version or architecture until it is deployed again, because the workers' labels are unknown: "
                                 + ex.getMessage());
             }
         }
-        final RuntimeChoice choice = RuntimeChoice.among(settings.labels(), manifest, workers);
-        choice.warnings().forEach(warnings);
-        return choice;
+        return RuntimeChoice.among(settings.labels(), manifest, workers);
+    }
+
+    /**
+     * Throws {@link UserError} if no worker would start the function. The workers are asked,
+     * because their labels have no room for every version. Blocks.
+     */
+    static void requireRuntime(final AnyNode nodes, final Manifest manifest) {
+        final SandboxOptions options = manifest.options();
+        if (manifest.isImage()
+                || options.isLegacy()
+                || OtherRuntime.isAllowedBy(manifest.environment())) {
+            return;
+        }
+        final Optional<String> refusal =
+                OtherRuntime.refusalAmong(
+                        RuntimeInventory.ask(nodes, manifest.tenant()),
+                        manifest.runtime(),
+                        options.runtimeName(),
+                        options.architecture());
+        if (refusal.isPresent()) {
+            throw new UserError(refusal.get());
+        }
     }
 
     /** Returns false if no worker has the function's required labels and its memory. Blocks. */

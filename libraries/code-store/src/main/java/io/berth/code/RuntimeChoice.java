@@ -99,6 +99,16 @@ public final class RuntimeChoice {
         return List.copyOf(labels);
     }
 
+    /** Returns whether a worker's labels show the version and architecture that are named. */
+    public boolean isMet() {
+        final FunctionRuntime runtime = manifest.runtime();
+        final String version = runtime.versionIn(manifest.options().runtimeName());
+        final String architecture = manifest.options().architecture();
+        return (version.isEmpty() || labels.contains(RuntimeLabels.ofVersion(runtime, version)))
+                && (architecture.isEmpty()
+                        || isReported(RuntimeLabels.ofArchitecture(architecture)));
+    }
+
     /** Returns sentences in lower case and without a final period. */
     public List<String> warnings() {
         return List.copyOf(warnings);
@@ -151,9 +161,7 @@ public final class RuntimeChoice {
             return;
         }
         if (!select(RuntimeLabels.ofArchitecture(wanted))) {
-            warnings.add(
-                    "no worker reports %s, so the function may run on %s, where its native code fails"
-                            .formatted(wanted, other));
+            warnOfLack("no worker reports %s, only %s".formatted(wanted, other));
         }
     }
 
@@ -164,7 +172,7 @@ public final class RuntimeChoice {
             return;
         }
         if (runtime == FunctionRuntime.HANDLER) {
-            warnings.add(
+            warnOfLack(
                     "a FunctionHandler runs on the worker's default Java, not on java" + version);
         } else if (!select(RuntimeLabels.ofVersion(runtime, version))) {
             final String reported =
@@ -177,24 +185,19 @@ public final class RuntimeChoice {
                                     Comparator.comparing(String::length)
                                             .thenComparing(Comparator.naturalOrder()))
                             .collect(Collectors.joining(", "));
-            warnings.add(
-                    "no worker reports %s%s, so the function may run on a worker's default version%s"
+            warnOfLack(
+                    "no worker reports %s%s%s"
                             .formatted(
                                     runtime.nameOf(version),
                                     reported.isEmpty() ? "" : " (only " + reported + ")",
-                                    remedy(runtime, version)));
+                                    OtherRuntime.remedy(runtime, version)));
         }
     }
 
-    private static String remedy(final FunctionRuntime runtime, final String version) {
-        final String nearest = runtime.nearestSupported(version);
-        final String command = "'berth runtimes install " + runtime.nameOf(nearest) + "'";
-        if (!runtime.isInstallable()) {
-            return "";
+    private void warnOfLack(final String warning) {
+        if (!OtherRuntime.isAllowedBy(manifest.environment())) {
+            warnings.add(warning);
         }
-        return nearest.equals(version)
-                ? ": run " + command + " on each worker's host"
-                : ", unless " + command + " has added the oldest that Berth supports";
     }
 
     private void checkEnvironment() {

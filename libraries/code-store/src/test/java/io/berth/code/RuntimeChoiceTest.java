@@ -28,13 +28,13 @@ class RuntimeChoiceTest {
         python3.12 | x86_64 | ''  | ox | runtime/python3.12 | ''
         python3.12 | x86_64 | ''  | xa | runtime/x86_64 runtime/python3.12 | ''
         python3.12 | ''     | runtime/python3.9 | x | runtime/python3.12 | ''
-        python3.13 | ''     | ''  | x  | '' | no worker reports python3.13 (only python3.9, python3.12), so the function may run on a worker's default version: run 'berth runtimes install python3.13' on each worker's host
-        python3.12 | ''     | ''  | o  | '' | no worker reports python3.12, so the function may run on a worker's default version: run 'berth runtimes install python3.12' on each worker's host
-        python3.12 | ''     | gpu | xa | '' | no worker reports python3.12 (only python3.11), so the function may run on a worker's default version: run 'berth runtimes install python3.12' on each worker's host
-        python3.12 | arm64  | ''  | xa | runtime/arm64 | no worker reports python3.12 (only python3.11), so the function may run on a worker's default version: run 'berth runtimes install python3.12' on each worker's host
-        python     | arm64  | ''  | ox | '' | no worker reports arm64, so the function may run on x86_64, where its native code fails
+        python3.13 | ''     | ''  | x  | '' | no worker reports python3.13 (only python3.9, python3.12): run 'berth runtimes install python3.13' on each worker's host
+        python3.12 | ''     | ''  | o  | '' | no worker reports python3.12: run 'berth runtimes install python3.12' on each worker's host
+        python3.12 | ''     | gpu | xa | '' | no worker reports python3.12 (only python3.11): run 'berth runtimes install python3.12' on each worker's host
+        python3.12 | arm64  | ''  | xa | runtime/arm64 | no worker reports python3.12 (only python3.11): run 'berth runtimes install python3.12' on each worker's host
+        python     | arm64  | ''  | ox | '' | no worker reports arm64, only x86_64
         python3.12 | arm64  | ''  | '' | '' | ''
-        python3.7  | ''     | ''  | o  | '' | no worker reports python3.7, so the function may run on a worker's default version, unless 'berth runtimes install python3.8' has added the oldest that Berth supports
+        python3.7  | ''     | ''  | o  | '' | no worker reports python3.7, which is too old for Berth: name python3.8 or newer
         ruby3.3    | ''     | ''  | x  | '' | no worker has the labels runtime=ruby, so calls fail until one does
         go1.x      | ''     | ''  | ox | runtime.level=3 | ''
         go1.x      | ''     | ''  | o  | runtime.level=3 | go1.x needs a worker with the label runtime.level=3, so calls fail until one is upgraded

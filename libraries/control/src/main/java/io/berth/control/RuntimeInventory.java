@@ -10,8 +10,18 @@ import java.util.List;
  * @param interpreters the distinct interpreters. Two workers may have one version with other
  *     modules.
  * @param complete whether there are workers, and all of them have responded.
+ * @param architectures those of the workers. Releases before 0.6 report none.
+ * @param allowsOthers whether a worker runs functions whose version or architecture it lacks.
  */
-public record RuntimeInventory(List<Entry> interpreters, boolean complete) {
+public record RuntimeInventory(
+        List<Entry> interpreters,
+        boolean complete,
+        List<String> architectures,
+        boolean allowsOthers) {
+    /** The inventory of workers that cannot be asked. */
+    public static final RuntimeInventory UNKNOWN =
+            new RuntimeInventory(List.of(), false, List.of(), false);
+
     /** The path on the control services of nodes and workers. Release 0.3 lacks it. */
     public static final String PATH = "/runtimes";
 
@@ -19,6 +29,10 @@ public record RuntimeInventory(List<Entry> interpreters, boolean complete) {
     public static final int WORKER_LIMIT_MS = 2_000;
 
     private static final int LIMIT_MS = 5_000;
+
+    public RuntimeInventory {
+        architectures = architectures == null ? List.of() : architectures;
+    }
 
     /**
      * One version of a runtime.
@@ -31,10 +45,13 @@ public record RuntimeInventory(List<Entry> interpreters, boolean complete) {
     public record Entry(String name, boolean usual, boolean installed, List<String> sdk) {}
 
     /** Asks a node, and through it every worker. It needs the key of the tenant's owner. */
-    public static RuntimeInventory ask(final AnyNode nodes, final String tenant)
-            throws IOException {
-        return ControlJson.read(
-                nodes.ask(ControlChannel.request(PATH, "tenant", tenant), null, LIMIT_MS),
-                RuntimeInventory.class);
+    public static RuntimeInventory ask(final AnyNode nodes, final String tenant) {
+        try {
+            return ControlJson.read(
+                    nodes.ask(ControlChannel.request(PATH, "tenant", tenant), null, LIMIT_MS),
+                    RuntimeInventory.class);
+        } catch (final IOException olderOrBusy) {
+            return UNKNOWN;
+        }
     }
 }

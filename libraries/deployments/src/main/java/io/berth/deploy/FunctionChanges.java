@@ -217,6 +217,8 @@ final class FunctionChanges {
                     }
                 });
         useCode(definition, spec, code, now);
+        // The plan has checked this, and undoing it must not fail because a worker has left.
+        definition.checksRuntime = false;
         definition.region = spec.region();
         definition.environment = spec.environment();
         if (now != null) {

@@ -355,6 +355,7 @@ public final class DeployCommand extends AppCommand {
                         cluster);
         if (cluster != null) {
             plan.deleteOldVersions();
+            plan.addObstacles(RuntimeNeeds.obstacles(application, cluster));
         }
         if (!takesOver) {
             plan.addObstacles(

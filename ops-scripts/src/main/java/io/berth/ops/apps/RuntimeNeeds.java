@@ -1,9 +1,13 @@
 package io.berth.ops.apps;
 
+import io.berth.code.FunctionRuntime;
+import io.berth.code.OtherRuntime;
+import io.berth.control.RuntimeInventory;
 import io.berth.deploy.AppCluster;
 import io.berth.ops.runtimes.RuntimeAdvice;
 import io.berth.templates.Application;
 import io.berth.templates.FunctionSpec;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Finds the interpreters and SDKs that a plan needs and workers lack. */
@@ -31,12 +35,40 @@ final class RuntimeNeeds {
                         ? RuntimeAdvice.ofThisHost()
                         : RuntimeAdvice.ofCluster(cluster.catalog.nodes, cluster.tenant);
         for (final FunctionSpec one : application.functions()) {
-            if (namesVersions) {
+            if (namesVersions && !OtherRuntime.isAllowedBy(one.environment())) {
                 advice.check(one.name(), one.runtime(), packs.archivesOf(one));
             } else {
                 advice.checkImports(one.name(), one.runtime(), packs.archivesOf(one));
             }
         }
         return advice.warnings();
+    }
+
+    /** Returns an obstacle for each function whose version no worker has. */
+    static List<String> obstacles(final Application application, final AppCluster cluster) {
+        final List<FunctionSpec> strict =
+                application.functions().stream()
+                        .filter(
+                                one ->
+                                        !one.isImage()
+                                                && !OtherRuntime.isAllowedBy(one.environment()))
+                        .toList();
+        if (strict.isEmpty() || !application.missing().isEmpty()) {
+            return List.of();
+        }
+        final RuntimeInventory workers =
+                RuntimeInventory.ask(cluster.catalog.nodes, cluster.tenant);
+        final List<String> obstacles = new ArrayList<>();
+        for (final FunctionSpec one : strict) {
+            OtherRuntime.refusalAmong(
+                            workers, FunctionRuntime.parse(one.runtime()), one.runtime(), "")
+                    .ifPresent(
+                            reason ->
+                                    obstacles.add(
+                                            "%s: function %s: %s"
+                                                    .formatted(
+                                                            one.position(), one.name(), reason)));
+        }
+        return obstacles;
     }
 }

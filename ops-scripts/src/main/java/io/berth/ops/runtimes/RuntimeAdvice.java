@@ -49,15 +49,7 @@ public final class RuntimeAdvice {
 
     /** Returns advice on a cluster's workers, which are asked at most once. */
     public static RuntimeAdvice ofCluster(final AnyNode nodes, final String tenant) {
-        return new RuntimeAdvice(
-                () -> {
-                    try {
-                        return RuntimeInventory.ask(nodes, tenant);
-                    } catch (final IOException olderOrBusy) {
-                        return new RuntimeInventory(List.of(), false);
-                    }
-                },
-                "workers lack");
+        return new RuntimeAdvice(() -> RuntimeInventory.ask(nodes, tenant), "workers lack");
     }
 
     /** Returns advice on the workers that a local cluster would have. */

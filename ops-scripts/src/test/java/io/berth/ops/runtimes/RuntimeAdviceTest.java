@@ -27,7 +27,8 @@ class RuntimeAdviceTest {
 
     private static RuntimeAdvice advice(final boolean isComplete) {
         return new RuntimeAdvice(
-                () -> new RuntimeInventory(INTERPRETERS, isComplete), "workers lack");
+                () -> new RuntimeInventory(INTERPRETERS, isComplete, List.of(), false),
+                "workers lack");
     }
 
     private Archive zip(final String... namesAndTexts) throws IOException {

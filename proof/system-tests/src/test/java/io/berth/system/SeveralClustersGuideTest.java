@@ -62,7 +62,7 @@ class SeveralClustersGuideTest {
             Parameters:
               Triggers: {Type: String, Default: "true"}
             Globals:
-              Function: {Runtime: python3.12, CodeUri: src, Handler: app.handler, Timeout: 30}
+              Function: {Runtime: python3.12, CodeUri: src, Handler: app.handler, Timeout: 30, Environment: {Variables: {BERTH_ALLOW_OTHER_RUNTIME: "true"}}}
             Resources:
               Page:
                 Type: AWS::Serverless::Function

@@ -30,7 +30,7 @@ final class Deployer {
         }
         final String function =
                 """
-                {"FunctionName": "%s", "Runtime": "python3.11", "Handler": "app.handler",
+                {"FunctionName": "%s", "Runtime": "python", "Handler": "app.handler",
                  "Role": "arn:aws:iam::000000000000:role/drill", "Code": {"ZipFile": "%s"}}
                 """
                         .formatted(name, Base64.getEncoder().encodeToString(code.toByteArray()));

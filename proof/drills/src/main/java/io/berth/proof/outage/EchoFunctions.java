@@ -47,7 +47,7 @@ final class EchoFunctions {
         final ObjectNode function =
                 Json.object()
                         .put("FunctionName", name)
-                        .put("Runtime", "python3.12")
+                        .put("Runtime", "python")
                         .put("Handler", "app.handler")
                         .put("Role", "arn:aws:iam::000000000000:role/drill")
                         .put("Publish", access == Access.ALIAS);

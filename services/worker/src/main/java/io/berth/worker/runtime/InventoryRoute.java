@@ -49,7 +49,8 @@ public final class InventoryRoute implements WorkerRoute {
                                                                 entry(
                                                                         settings, runtime, offer,
                                                                         version))));
-        return new RuntimeInventory(entries, true);
+        return new RuntimeInventory(
+                entries, true, List.of(RuntimeSettings.ARCHITECTURE), settings.allowsOthers());
     }
 
     private static RuntimeInventory.Entry entry(

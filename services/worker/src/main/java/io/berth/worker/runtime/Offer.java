@@ -204,7 +204,7 @@ public record Offer(
                     return other;
                 }
             } catch (final IOException ignored) {
-                // The function's log names the version that runs, and 'berth doctor' the cause.
+                // The function's start names the missing version, and 'berth doctor' the cause.
             }
         }
         if (usual == null) {

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  *
  * @param hostOffers the host's own programs, as found at the start.
  * @param searched the runtimes whose settings admit installed versions.
+ * @param allowsOthers whether it runs functions whose version or architecture it lacks.
  */
 public record RuntimeSettings(
         Map<FunctionRuntime, Offer> hostOffers,
@@ -31,7 +32,8 @@ public record RuntimeSettings(
         InstalledRuntimes installed,
         DefaultLayers defaultLayers,
         FunctionTrust trust,
-        boolean redirectsOldSdks) {
+        boolean redirectsOldSdks,
+        boolean allowsOthers) {
     /** The runtimes for which a worker looks for interpreters. */
     public static final List<FunctionRuntime> INTERPRETED =
             List.of(
@@ -50,6 +52,11 @@ public record RuntimeSettings(
     private static final Pattern NOT_AT_LAMBDA =
             Pattern.compile(
                     ".*(ruby3\\.[01]|nodejs\\d*[13579]\\.x|java(9|1[02345689]|2[0234678]))");
+
+    private enum Others {
+        REFUSE,
+        ALLOW
+    }
 
     /** Reads the settings, and looks for interpreters. */
     public static RuntimeSettings read(final ProcessProperties properties) {
@@ -86,7 +93,9 @@ public record RuntimeSettings(
                 InstalledRuntimes.read(properties),
                 DefaultLayers.read(properties),
                 FunctionTrust.read(properties),
-                OldSdks.areRedirected(properties));
+                OldSdks.areRedirected(properties),
+                properties.choice("berth.worker.other.runtimes", Others.class, Others.REFUSE)
+                        == Others.ALLOW);
     }
 
     private static boolean isOn(

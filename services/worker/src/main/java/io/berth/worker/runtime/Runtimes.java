@@ -3,6 +3,7 @@ package io.berth.worker.runtime;
 import io.berth.code.CodeCache;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.Manifest;
+import io.berth.code.OtherRuntime;
 import io.berth.code.SandboxOptions;
 import io.berth.isolation.GuestSpec;
 import io.berth.isolation.Launcher;
@@ -91,6 +92,7 @@ public final class Runtimes {
         }
         final String mismatch = mismatch(code.manifest(), version);
         if (!mismatch.isEmpty() && !site.isLegacy()) {
+            requireAllowance(code.manifest(), version);
             notes.accept("warning: " + mismatch);
         }
         final List<String> command = own == null ? ofProgram(site) : ofInterpreter(site, own);
@@ -150,6 +152,21 @@ public final class Runtimes {
         final List<String> command = new ArrayList<>(ExecWrapper.of(site));
         command.addAll(ManagedRuntime.of(runtime).command(site, interpreter));
         return command;
+    }
+
+    /** Placement falls back to any worker while those with the function's version are away. */
+    private void requireAllowance(final Manifest manifest, final String version)
+            throws NoEntryPoint {
+        if (settings.allowsOthers() || OtherRuntime.isAllowedBy(manifest.environment())) {
+            return;
+        }
+        final String wanted = manifest.runtime().versionIn(manifest.options().runtimeName());
+        throw new NoEntryPoint(
+                "Runtime.Unavailable",
+                "this worker lacks "
+                        + (wanted.isEmpty() || wanted.equals(version)
+                                ? OtherRuntime.lackOfArchitecture(manifest.options().architecture())
+                                : OtherRuntime.lackOfVersion(manifest.runtime(), wanted)));
     }
 
     /** Describes how this worker differs from what the function asks for, or returns "". */

@@ -13,6 +13,7 @@ import io.berth.code.FileTrees;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.Layer;
 import io.berth.code.LogSettings;
+import io.berth.code.OtherRuntime;
 import io.berth.code.RuntimeChoice;
 import io.berth.code.SandboxOptions;
 import io.berth.worker.process.HostDriver.Box;
@@ -140,6 +141,24 @@ class FunctionEnvironmentTest extends RealProcesses {
     }
 
     @Test
+    void shouldNotStartOnAnotherVersionOrArchitecture() throws IOException {
+        final String other = RuntimeSettings.ARCHITECTURE.equals("arm64") ? "x86_64" : "arm64";
+
+        assertEquals(
+                "Runtime.Unavailable: this worker lacks python3.99: run 'berth runtimes install python3.99' on each worker's host, or set the function's variable BERTH_ALLOW_OTHER_RUNTIME=true to allow another version",
+                problemWith(SandboxOptions.DEFAULTS.with(o -> o.runtimeName = "python3.99")));
+        assertEquals(
+                "Runtime.Unavailable: this worker lacks " + OtherRuntime.lackOfArchitecture(other),
+                problemWith(SandboxOptions.DEFAULTS.with(o -> o.architecture = other)));
+    }
+
+    private String problemWith(final SandboxOptions options) throws IOException {
+        return start(FunctionRuntime.PYTHON, "f.h", files("f.py", DESCRIBE), 1, Map.of(), options)
+                .problem()
+                .text();
+    }
+
+    @Test
     void shouldNameBothVersionsAndArchitecturesWhenAStartFails() throws IOException {
         final String other = RuntimeSettings.ARCHITECTURE.equals("arm64") ? "x86_64" : "arm64";
         final SandboxOptions options =
@@ -154,7 +173,7 @@ class FunctionEnvironmentTest extends RealProcesses {
                                 "f.h",
                                 files("f.py", "raise ImportError('x' * 999)"),
                                 1,
-                                Map.of(),
+                                Map.of(OtherRuntime.VARIABLE, "true"),
                                 options)
                         .problem()
                         .text();
