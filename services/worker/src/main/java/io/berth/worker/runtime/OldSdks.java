@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** Makes SDKs that predate the endpoint variables use them, if the operator or a function asks. */
 final class OldSdks {
-    /** Node's bootstrap reads it too. */
+    /** The bootstraps of Node and Python read it too. */
     static final String VARIABLE = "BERTH_OLD_SDK_ENDPOINTS";
 
     private static final String DIRECTORY = "old-sdks";

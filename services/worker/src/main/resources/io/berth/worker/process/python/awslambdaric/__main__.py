@@ -36,12 +36,20 @@ if sys.version_info >= (3, 12):
 
 
 class PreloadedFinder:
-    """Has the effect of importing the PRELOADED modules at the start, without the cost."""
+    """Has the effect of importing the PRELOADED modules at the start, without the cost.
 
-    def __init__(self, search_path: "list[str]") -> None:
+    It also notices an old boto3, because a second finder would slow down every import.
+    """
+
+    def __init__(self, search_path: "list[str]", own_directories: "list[str]") -> None:
         self._search_path = search_path
+        self._own_directories = own_directories
 
     def find_spec(self, name: str, path: "Any" = None, target: "Any" = None) -> "Any":
+        if name == "botocore.session":
+            from .old_boto import find_session
+
+            return find_session(path, self._own_directories)
         if name not in PRELOADED:
             return None
         spec: "Any" = PathFinder.find_spec(name, self._search_path)
@@ -96,7 +104,7 @@ def main() -> None:
     if IS_LEGACY:
         let_code_hide_modules(code)
     finders: "list[Any]" = sys.meta_path
-    finders.insert(finders.index(PathFinder), PreloadedFinder(sys.path[:]))
+    finders.insert(finders.index(PathFinder), PreloadedFinder(sys.path[:], [code, *layers]))
     if "logging" in sys.modules:  # a wrapper or a .pth file of the host has imported it
         __import__(FOLLOWERS["logging"])
     extend_search_path(code, layers)
