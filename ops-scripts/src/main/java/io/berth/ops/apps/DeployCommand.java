@@ -55,7 +55,7 @@ import picocli.CommandLine.Option;
             "Deploys an application from a SAM, CloudFormation or Serverless Framework template.",
             "Prints a plan first. Whatever was removed from the template is deleted, and a failed deployment is undone.",
             "The changed functions are started once before they get traffic. If one cannot start, nothing changes.",
-            "Starts the local cluster if no other is selected, and leaves it running."
+            "Starts the local cluster if no other is selected, and leaves it running. In a CI job, that needs --dir."
         })
 public final class DeployCommand extends AppCommand {
     @Mixin private TemplateOptions source;
@@ -113,6 +113,10 @@ public final class DeployCommand extends AppCommand {
         source.rebuild(builds.rebuilds());
         safeguards.skipsRollouts |= watches;
         local = new LocalStart(connection, new Output(output.err(), output.err()));
+        // A job whose address is missing would succeed without deploying anything that lasts.
+        Checks.check(
+                isDryRun || connection.isGiven() || !connection.isInCiJob() || !local.isDown(),
+                "no cluster is selected in this CI job: set BERTH_INGRESS, or add --dir .berth to start a local cluster");
         try (Cleanup last = new Cleanup("berth-deploy-end", this::tellOfCluster)) {
             Step.run(watches ? this::runOnEachChange : this::runOnce);
         }

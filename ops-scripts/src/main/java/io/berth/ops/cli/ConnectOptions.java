@@ -14,6 +14,7 @@ import io.berth.tls.ClusterTls;
 import io.berth.wire.Identity;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -24,6 +25,10 @@ import picocli.CommandLine.Option;
  */
 public class ConnectOptions {
     static final String VARIABLE = "BERTH_INGRESS";
+
+    /** Most CI systems set the first. Jenkins, Azure, TeamCity and CodeBuild set the others. */
+    private static final List<String> OF_CI =
+            List.of("CI", "JENKINS_URL", "TF_BUILD", "TEAMCITY_VERSION", "CODEBUILD_BUILD_ID");
 
     @Option(
             names = "--dir",
@@ -100,6 +105,12 @@ public class ConnectOptions {
     /** Returns whether an option selects the cluster. */
     public boolean isGiven() {
         return ingress != null || directory != null || cell != null;
+    }
+
+    /** Returns whether this process belongs to a CI job. */
+    public boolean isInCiJob() {
+        return OF_CI.stream()
+                .anyMatch(name -> !environment.getOrDefault(name, "").matches("(?i)|0|false"));
     }
 
     /** Returns the cluster's addresses and the key that the options select. */

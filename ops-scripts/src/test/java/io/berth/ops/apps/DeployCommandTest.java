@@ -288,4 +288,27 @@ class DeployCommandTest {
         assertHas(said, second + " to app-Main");
         assertEquals(isRefused, said.contains("it is declared twice with different filters"), said);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, --tenant=default, 2, no cluster is selected in this CI job",
+        "true, --dry-run, 0, The plan",
+        "true, --dir=.berth, 2, src does not exist",
+        "false, --tenant=default, 2, src does not exist"
+    })
+    void shouldStartALocalClusterInACiJobOnlyOnRequest(
+            final String ci, final String option, final int code, final String text)
+            throws IOException {
+        write("python3.12", "");
+        BERTH.inChild(dir, "deploy --name=app", option)
+                .in(dir)
+                .environment(all -> all.keySet().retainAll(List.of("PATH")))
+                .variable("HOME", dir)
+                .variable("XDG_CONFIG_HOME", dir)
+                .variable("CI", ci)
+                .run()
+                .exits(code)
+                .has(text);
+        assertFalse(Files.exists(dir.resolve(".berth")));
+    }
 }
