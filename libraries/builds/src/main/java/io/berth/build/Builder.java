@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  */
 public final class Builder {
     /** A change of any recipe's result needs a new number, so that old results are not used. */
-    static final int FORMAT = 6;
+    static final int FORMAT = 7;
 
     private static final int WORKSPACE_DIGITS = 16;
 
@@ -67,14 +67,9 @@ public final class Builder {
         this.isForced = isForced;
     }
 
-    /** Makes the code be built even if the result of the user's own build is newer. */
-    public void ignoreOwnResults() {
-        index.keepsOwnResults = false;
-    }
-
-    /** Returns the results of the user's own builds that are deployed in place of a build. */
-    public List<String> ownResults() {
-        return index.ownResults.stream().map(Builder::shown).toList();
+    /** Lets a result of the user's own build count as built, unless a source is newer. */
+    public void keepOwnResults() {
+        index.keepsOwnResults = true;
     }
 
     /** Returns the step that precedes all other builds, which read {@code sources}. */

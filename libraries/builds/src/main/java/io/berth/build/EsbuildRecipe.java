@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -131,7 +132,7 @@ final class EsbuildRecipe extends BuildRecipe {
 
     /**
      * Unless the template asks for esbuild, JavaScript beside its TypeScript is a finished build,
-     * if no TypeScript is newer.
+     * if the build step has made it.
      */
     private static Optional<String> sourceOf(
             final Path base,
@@ -142,7 +143,7 @@ final class EsbuildRecipe extends BuildRecipe {
         final List<String> endings = new ArrayList<>(List.of(""));
         endings.addAll(prefersTypeScript ? TYPESCRIPT : JAVASCRIPT);
         endings.addAll(prefersTypeScript ? JAVASCRIPT : TYPESCRIPT);
-        return Stream.of(stem, stem + "/index")
+        return Stream.of(stem, stem.replaceFirst("\\.js$", ".ts"), stem + "/index")
                 .flatMap(name -> endings.stream().map(name::concat))
                 .filter(name -> isScript(name) && Files.isRegularFile(base.resolve(name)))
                 .filter(name -> !isOutdatedResult(base, name, index))
@@ -154,9 +155,21 @@ final class EsbuildRecipe extends BuildRecipe {
         final Path result = base.resolve(name);
         final Predicate<Path> isSource =
                 file -> isTypeScript(file.toString()) && !file.toString().endsWith(".d.ts");
-        return name.endsWith("js")
-                && Files.isRegularFile(base.resolve(name.replaceFirst("js$", "ts")))
-                && (SourceTimes.isOutdated(result, base, isSource) || !index.keeps(result));
+        return isResult(result)
+                && (!index.keeps(result) || SourceTimes.isOutdated(result, base, isSource));
+    }
+
+    private static boolean isResult(final Path file) {
+        final String name = file.getFileName().toString();
+        return name.matches(".*\\.[cm]?js")
+                && Files.isRegularFile(file.resolveSibling(name.replaceFirst("js$", "ts")));
+    }
+
+    /** Returns the JavaScript of the user's own build, which may be outdated. */
+    private List<Path> ownResults() throws IOException {
+        return index.filesIn(base).values().stream()
+                .filter(file -> isResult(file) && !index.keeps(file))
+                .toList();
     }
 
     private static boolean isTypeScript(final String name) {
@@ -316,6 +329,10 @@ final class EsbuildRecipe extends BuildRecipe {
 
     @Override
     Product run(final BuildWorkspace workspace) throws IOException {
+        // For an import of "./a.js", esbuild would prefer that file to a.ts.
+        for (final Path result : ownResults()) {
+            Files.deleteIfExists(workspace.copyOf(result));
+        }
         if (hasPackages()) {
             project.install(workspace, false);
         }
@@ -345,8 +362,21 @@ final class EsbuildRecipe extends BuildRecipe {
         return collect(workspace);
     }
 
+    /** Code that the user has compiled in place may rely on its modules' places too. */
     private boolean keepsModules() {
-        return request.settings().options().containsKey(BuildSettings.KEEP_MODULES);
+        return request.settings().options().containsKey(BuildSettings.KEEP_MODULES)
+                || isUnasked()
+                        && entries.stream()
+                                .anyMatch(
+                                        entry ->
+                                                isResult(
+                                                        base.resolve(
+                                                                entry.replaceFirst("ts$", "js"))));
+    }
+
+    /** Returns whether it is Berth that has chosen to bundle a directory. */
+    private boolean isUnasked() {
+        return packsSources() && !request.settings().method().equals(BuildSettings.ESBUILD);
     }
 
     /** Replaces the bundles, unless they have resolved an import that Node itself cannot. */
@@ -445,6 +475,8 @@ final class EsbuildRecipe extends BuildRecipe {
         } else {
             others.putAll(workspace.copiesOf(index.named(request, base)));
         }
+        others.values()
+                .removeAll(Set.copyOf(ownResults().stream().map(workspace::copyOf).toList()));
         if (request.selection() != null) {
             others.putAll(request.selection().namedInPackagesOf(workspace.copyOf(base)));
         }

@@ -94,13 +94,11 @@ public abstract class JavaRecipe extends BuildRecipe {
         return result != null && roots().stream().noneMatch(root -> isOutdated(result, root));
     }
 
-    /** Returns whether the sources in a directory have changed since a jar was built. */
-    public static boolean isOutdated(final Path jar, final Path directory) {
+    private static boolean isOutdated(final Path jar, final Path directory) {
         return SourceTimes.isOutdated(
                 jar, directory, file -> SOURCE.matcher(file.toString()).matches());
     }
 
-    /** The user's own build is kept, since it may have had options that Berth does not know. */
     private boolean isReady() throws IOException {
         if (request.isLayer() && !namesArtifact() && request.settings().method().isEmpty()) {
             return true;

@@ -52,10 +52,7 @@ final class SourceIndex {
     private static final List<String> ENDINGS =
             List.of("", ".ts", ".tsx", ".mts", ".cts", ".js", ".jsx", ".mjs", ".cjs", ".json");
 
-    /** The results of the user's own builds that {@link #keeps} has accepted. */
-    final Set<Path> ownResults = new TreeSet<>();
-
-    boolean keepsOwnResults = true;
+    boolean keepsOwnResults;
     private final Path cache;
     private final Map<List<Object>, SortedMap<String, Path>> listings = new HashMap<>();
     private final Map<Path, String> digests = new HashMap<>();
@@ -86,18 +83,11 @@ final class SourceIndex {
     }
 
     /**
-     * Returns whether a result that no source is newer than is deployed in place of a build. The
-     * time of a committed one is that of the checkout, and says nothing.
+     * Returns whether a result that no source is newer than is deployed in place of a build. Its
+     * time may be that of a copy or a checkout, so only the build step's results are trusted.
      */
     boolean keeps(final Path result) {
-        if (isMadeByStep(result)) {
-            return true;
-        }
-        final boolean isKept = keepsOwnResults && !isCommitted(result);
-        if (isKept) {
-            ownResults.add(result);
-        }
-        return isKept;
+        return keepsOwnResults || isMadeByStep(result);
     }
 
     /** Returns whether Git tracks the file, which it can do although a rule ignores it. */

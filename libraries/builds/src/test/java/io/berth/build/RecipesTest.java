@@ -47,11 +47,12 @@ class RecipesTest {
         }
     }
 
+    /** Returns the build that the files lack, for someone who trusts the results among them. */
     private String choiceFor(final BuildRequest request) throws IOException {
-        final Optional<BuildRecipe> recipe =
-                Recipes.choose(request, new SourceIndex(project.cache));
+        final SourceIndex index = new SourceIndex(project.cache);
+        index.keepsOwnResults = true;
 
-        return recipe.map(BuildRecipe::tool).orElse("none");
+        return Recipes.choose(request, index).map(BuildRecipe::tool).orElse("none");
     }
 
     @ParameterizedTest
@@ -115,29 +116,19 @@ class RecipesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "nodejs22.x|app.js|app.ts & app.js|app.js|esbuild",
-                "java21|A.class|pom.xml & src/main/java/A.java & target/a.jar|target/a.jar|Maven",
-                "provided|bootstrap|go.mod & main.go=package main & bootstrap=ELF|bootstrap|Go"
+                "nodejs22.x|app.js|app.ts & app.js|esbuild",
+                "java21|A.class|pom.xml & src/main/java/A.java & target/a.jar|Maven",
+                "provided|bootstrap|go.mod & main.go=package main & bootstrap=ELF|Go"
             })
-    void shouldNameAnOwnResultThatItKeepsAndBuildItOnRequest(
-            final String runtime,
-            final String handler,
-            final String files,
-            final String result,
-            final String tool)
+    void shouldBuildAlthoughAnOwnResultIsNewerThanItsSources(
+            final String runtime, final String handler, final String files, final String tool)
             throws IOException {
         write(files);
         final BuildRequest request = project.request("fn", runtime, handler);
-        final Builder builder = new Builder(project.cache, Map.of(), project, false);
-        assertEquals(Optional.empty(), builder.jobFor(request));
-        assertEquals(
-                List.of(project.root.resolve("fn/" + result).toString()), builder.ownResults());
+        assertEquals("none", choiceFor(request));
 
-        final Builder forced = new Builder(project.cache, Map.of(), project, true);
-        forced.ignoreOwnResults();
-        final Builder.Job job = forced.jobFor(request).orElseThrow();
+        final Builder.Job job = project.job(request).orElseThrow();
         assertTrue(job.title().endsWith(" with " + tool), job::title);
-        assertEquals(List.of(), forced.ownResults());
         assertFalse(job.isDispensable());
     }
 
@@ -182,17 +173,6 @@ class RecipesTest {
         // The deletion stands for one that comes a while after the build.
         Files.setLastModifiedTime(source.getParent(), FileTime.from(Instant.now().plusSeconds(1)));
         assertNotEquals("none", choiceFor(request));
-    }
-
-    @Test
-    void shouldNotTrustTheTimeOfACommittedResult() throws Exception {
-        write("app.ts & app.js");
-        final BuildRequest request = project.request("fn", "nodejs22.x", "app.js");
-        project.offer("git").runIn(project.root, "git", "init");
-        assertEquals("none", choiceFor(request));
-
-        project.runIn(project.root, "git", "add", "fn/app.js");
-        assertEquals("esbuild", choiceFor(request));
     }
 
     @ParameterizedTest

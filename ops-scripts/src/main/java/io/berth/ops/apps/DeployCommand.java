@@ -110,7 +110,7 @@ public final class DeployCommand extends AppCommand {
         tenant(); // Rejects an invalid name before anything starts.
         hosts.check(connection, output);
         safeguards.check();
-        source.rebuild(builds.rebuilds());
+        source.rebuild(!builds.isOff());
         safeguards.skipsRollouts |= watches;
         local = new LocalStart(connection, new Output(output.err(), output.err()));
         // A job whose address is missing would succeed without deploying anything that lasts.

@@ -7,23 +7,19 @@ import picocli.CommandLine.Option;
 public final class BuildOptions {
     @Option(
             names = "--no-build",
-            description = "Deploy the files as they are, and run none of the project's code.")
+            description =
+                    "Deploy the files as they are, or the result of your own build, and run none of the project's code.")
     private boolean isOff;
 
     @Option(
             names = "--rebuild",
-            description =
-                    "Build from the sources, without cached results, installed packages and the results of other tools.")
+            description = "Build from the sources, without cached results and installed packages.")
     private boolean isForced;
 
     private boolean hasForced;
 
     public boolean isOff() {
         return isOff;
-    }
-
-    public boolean rebuilds() {
-        return isForced;
     }
 
     /** Returns true at most once, so that {@code --watch} rebuilds only at its start. */

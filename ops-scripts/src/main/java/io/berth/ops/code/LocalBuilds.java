@@ -73,8 +73,8 @@ public final class LocalBuilds implements AutoCloseable {
                         environment,
                         new Display(),
                         options.takeForced());
-        if (options.rebuilds()) {
-            builder.ignoreOwnResults();
+        if (options.isOff()) {
+            builder.keepOwnResults();
         }
     }
 
@@ -207,17 +207,6 @@ public final class LocalBuilds implements AutoCloseable {
                 .replace(step.copyOf(here.getRoot()).toString(), "");
     }
 
-    /** Returns a line for each result of the user's own build that is deployed. */
-    public List<String> ownResults() {
-        return builder.ownResults().stream()
-                .filter(any -> !options.isOff())
-                .map(
-                        file ->
-                                file
-                                        + ": kept, because no source has changed since it was built; --rebuild builds it")
-                .toList();
-    }
-
     @Override
     public void close() {
         CloseHelper.quietClose(step);
@@ -260,7 +249,6 @@ public final class LocalBuilds implements AutoCloseable {
         final List<String> lines = new ArrayList<>();
         states.forEach((title, state) -> lines.add(title + ": " + state));
         imageStates.forEach((build, state) -> lines.add(build.title() + ": " + state));
-        lines.addAll(ownResults());
         return lines.stream().map(this::reworded).distinct().toList();
     }
 
@@ -274,10 +262,7 @@ public final class LocalBuilds implements AutoCloseable {
         warnings.clear();
     }
 
-    /**
-     * Returns a scan that notices a change of the code. It covers the sources even if another tool
-     * has built them, because Berth builds them once they are newer than that result.
-     */
+    /** Returns a scan that notices a change of the code. */
     public static ChangeWatch.Scan scanOf(
             final BuildRequest request,
             final BuildOptions options,

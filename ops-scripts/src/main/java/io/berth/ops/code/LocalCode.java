@@ -45,7 +45,7 @@ public final class LocalCode implements AutoCloseable {
         LocalCode code = null;
         try {
             code = new LocalCode();
-            code.load(current(path), given, hasLayers, notes);
+            code.load(requireNoProject(path), given, hasLayers, notes);
             return code;
         } catch (final IOException | BadCode ex) {
             if (code != null) {
@@ -85,14 +85,15 @@ public final class LocalCode implements AutoCloseable {
                                                 + (isMaven ? "mvn package" : "gradle build")));
     }
 
-    private static Path current(final Path path) throws IOException {
+    /** A jar's time may be that of a copy, so nothing shows that it has the current sources. */
+    private static Path requireNoProject(final Path path) throws IOException {
         final Path built = built(path);
-        if (!built.equals(path) && JavaRecipe.isOutdated(built, path)) {
+        if (!built.equals(path)) {
             throw new BadCode(
-                    "the sources have changed since %s was built: build it again, or name that jar"
-                            .formatted(path.relativize(built)));
+                    "this command builds nothing, and the project's jar may be outdated: build it, and name "
+                            + built);
         }
-        return built;
+        return path;
     }
 
     private void load(

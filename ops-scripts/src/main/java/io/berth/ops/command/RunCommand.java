@@ -256,7 +256,6 @@ public final class RunCommand extends ReportingCommand {
                     code.toString().isEmpty()
                             ? null
                             : local.resolve(buildRequest(), true).archive();
-            local.ownResults().forEach(output::tell);
             local.warnings().forEach(output::warn);
             return result != null ? result.file() : builds.isOff() ? LocalCode.built(code) : code;
         } catch (final IOException | BadCode ex) {

@@ -311,4 +311,23 @@ class DeployCommandTest {
                 .has(text);
         assertFalse(Files.exists(dir.resolve(".berth")));
     }
+
+    @Test
+    void shouldPlanTheOutputOfSamBuildOnlyOnRequest() throws IOException {
+        write("python3.12", "");
+        Files.createFile(Files.createDirectory(dir.resolve("src")).resolve("app.py"));
+        final Path output = Files.createDirectories(dir.resolve(".aws-sam/build"));
+        Files.writeString(
+                output.resolve("template.yaml"),
+                Files.readString(dir.resolve("template.yaml")).replace("Main", "Old"));
+
+        assertEquals(0, deploy("--dry-run"));
+        assertHas(said, "function app-Main", "the output of sam build");
+        assertHas(
+                BERTH.ok(
+                        "deploy --name=app --dry-run --no-build --dir",
+                        dir.resolve("cluster"),
+                        dir),
+                "function app-Old");
+    }
 }

@@ -433,4 +433,18 @@ class TemplateBuildsTest implements BuildProgress {
             assertFalse(names.contains(".npmrc"));
         }
     }
+
+    @Test
+    void shouldDeployNoJavaScriptThatLiesBesideItsTypeScript() throws IOException {
+        offerEsbuild();
+        write("serverless.yml", SERVICE);
+        write("src/a.ts", "export {word as handler} from './word.js';");
+        write("src/word.ts", "export const word = (): string => 'current';");
+        write("src/a.js", "exports.handler = () => 'stale';");
+        write("src/word.js", "exports.word = () => 'stale';");
+
+        final Map<String, String> files = filesOf(firstJob().orElseThrow().run());
+        assertTrue(files.get("src/word.js").contains("current"));
+        assertFalse(files.toString().contains("stale"));
+    }
 }

@@ -169,7 +169,7 @@ class LocalCodeTest {
                 Files.createFile(libs.resolve("a.jar")), FileTime.fromMillis(1_000));
         Files.setLastModifiedTime(all, FileTime.from(Instant.now()));
 
-        assertEquals("java shop.Cart", entry(project, null));
+        assertEquals("java shop.Cart", entry(LocalCode.built(project), null));
     }
 
     @Test
@@ -209,13 +209,13 @@ class LocalCodeTest {
     }
 
     @Test
-    void shouldRefuseAProjectWhoseJarIsOlderThanItsSources() throws IOException {
-        final Path project = tree("pom.xml:;target/a.jar:;src/main/java/A.java:");
-        Files.setLastModifiedTime(project.resolve("target/a.jar"), FileTime.fromMillis(0));
+    void shouldRefuseToGuessThatAProjectsJarIsCurrent() throws IOException {
+        final Path project = tree("pom.xml:;src/main/java/A.java:;target/a.jar:");
 
         assertEquals(
                 project
-                        + ": the sources have changed since target/a.jar was built: build it again, or name that jar",
+                        + ": this command builds nothing, and the project's jar may be outdated: build it, and name "
+                        + project.resolve("target/a.jar"),
                 assertThrows(UserError.class, () -> entry(project, null)).getMessage());
     }
 

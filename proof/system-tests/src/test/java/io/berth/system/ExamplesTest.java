@@ -184,7 +184,7 @@ class ExamplesTest {
                         "package");
         final Path jar = code.resolve("target/iban.jar");
 
-        assertEquals("{valid:true}", result("run", code, IBAN));
+        assertEquals("{valid:true}", result("run", jar, IBAN));
         berth.ok("functions create apart --isolated --handler", jar + "#com.example.IbanCheck");
         berth.ok("functions create moved --handler", jar + "#com.example.IbanCheck");
         assertHas(berth.ok("functions update moved --isolated"), "kind is PROCESS, was HANDLER");

@@ -41,19 +41,19 @@ final class Projects {
     static Path templateIn(final Path directory, final boolean rebuilds) {
         final Optional<Path> source = first(directory, SAM_NAMES);
         final Path built = directory.resolve(BUILT);
-        if (Files.isRegularFile(built)
-                && source.filter(one -> !isBuildable(one) && isOutdated(built, one)).isPresent()) {
-            throw new TemplateException(
-                    new Position(built, 0),
-                    "the sources have changed since this was built, and Berth cannot build them: run 'sam build', or name this file to deploy it as it is");
-        }
-        if (Files.isRegularFile(built)
-                && source.filter(one -> isOutdated(built, one) || rebuilds && isBuildable(one))
-                        .isEmpty()) {
-            return built;
+        if (Files.isRegularFile(built)) {
+            // File times can show that the output is outdated, but not that it is current.
+            if (source.isEmpty() || !rebuilds && !isOutdated(built, source.get())) {
+                return built;
+            }
+            if (!isBuildable(source.get())) {
+                throw new TemplateException(
+                        new Position(built, 0),
+                        "this may be older than the sources, which Berth cannot build: run 'sam build', and name this file");
+            }
         }
         return source.or(() -> first(directory, SERVERLESS_NAMES))
-                .orElseGet(() -> synthesized(directory));
+                .orElseGet(() -> synthesized(directory, rebuilds));
     }
 
     private static Optional<Path> first(final Path directory, final List<String> names) {
@@ -142,7 +142,7 @@ final class Projects {
                 .anyMatch(name -> name.matches("(ruby|rust|dotnet).*"));
     }
 
-    private static Path synthesized(final Path project) {
+    private static Path synthesized(final Path project, final boolean rebuilds) {
         final Path directory =
                 Files.isDirectory(project.resolve("cdk.out"))
                         ? project.resolve("cdk.out")
@@ -155,6 +155,13 @@ final class Projects {
                                                 && !name.endsWith(".nested" + CDK_SUFFIX))
                         .sorted()
                         .toList();
+        if (rebuilds && !names.isEmpty() && Files.exists(project.resolve("cdk.json"))) {
+            throw new TemplateException(
+                    new Position(directory, 0),
+                    "this may be older than the sources, which Berth cannot build: run 'cdk synth', and name "
+                            + directory.resolve(
+                                    names.size() == 1 ? names.get(0) : "STACK" + CDK_SUFFIX));
+        }
         if (names.size() == 1) {
             return directory.resolve(names.get(0));
         }
@@ -200,9 +207,7 @@ final class Projects {
     static List<Omission> omissionsOf(final Path template) {
         final List<Omission> omissions = new ArrayList<>();
         final Path built = template.resolveSibling(BUILT);
-        if (SAM_NAMES.contains(template.getFileName().toString())
-                && Files.isRegularFile(built)
-                && isOutdated(built, template)) {
+        if (SAM_NAMES.contains(template.getFileName().toString()) && Files.isRegularFile(built)) {
             omissions.add(
                     new Omission(
                             new Position(built, 0),
@@ -221,7 +226,7 @@ final class Projects {
                             "the sources",
                             "Berth deploys the output of sam build in their place"
                                     + (canRebuild
-                                            ? ": to build them, give their directory and --rebuild"
+                                            ? ": to build them, give their directory, without --no-build"
                                             : ""),
                             false));
         }

@@ -103,7 +103,6 @@ final class Packaging {
         final Node here = Node.text(function.section().position(), ".");
         final String plugin = plugins.builderOf(function);
         final Node module = python.moduleOf(function, hasOwnPatterns);
-        // The framework's own result stands in for the sources, until they change.
         final Path built =
                 pathOf(
                         Node.text(
@@ -120,12 +119,7 @@ final class Packaging {
                     .note(
                             here,
                             "the sources of " + function.key(),
-                            "the code is "
-                                    + built
-                                    + ", which is newer than they are"
-                                    + (BuildPlugins.canReplace(plugin)
-                                            ? "; --rebuild builds them"
-                                            : ""));
+                            "the code is " + built + ", because of --no-build");
             return new CodeSpec.Local(here.position(), built, null, BuildSettings.NONE);
         }
         final Path top = module.isAbsent() ? root : pathOf(module);
@@ -138,20 +132,21 @@ final class Packaging {
     }
 
     /**
-     * Returns whether the framework's zip is deployed, and refuses an outdated one that Berth
-     * cannot replace.
+     * Returns whether the framework's zip is deployed, and refuses a doubtful one that Berth cannot
+     * replace. File times can show that it is outdated, but not that it is current.
      */
     private boolean keeps(final Path zip, final String plugin, final Node function) {
         // Plugins delete their temporary files after they have written the zip, but before this
         // file.
         final Path state = zip.resolveSibling("serverless-state.json");
-        final boolean isOutdated = SourceTimes.isOutdated(Files.exists(state) ? state : zip, root);
-        if (isOutdated && !BuildPlugins.canReplace(plugin)) {
+        final boolean isKept =
+                !rebuilds && !SourceTimes.isOutdated(Files.exists(state) ? state : zip, root);
+        if (!isKept && !BuildPlugins.canReplace(plugin)) {
             throw function.error(
-                    "the sources have changed since %s was built, and Berth cannot run %s: run 'serverless package', or name the zip as package.artifact"
+                    "%s may be older than the sources, and Berth cannot run %s: run 'serverless package' and add --no-build, or name the zip as package.artifact"
                             .formatted(zip, plugin));
         }
-        return !BuildPlugins.canReplace(plugin) || !rebuilds && !isOutdated;
+        return isKept;
     }
 
     /** The Python plugin applies the patterns to the whole service, and then keeps one module. */

@@ -25,6 +25,7 @@ final class Plugins {
             Pattern.compile("auth|waf|cognito|api-?key|whitelist|allowlist|mtls");
 
     private final Service service;
+    private final boolean rebuilds;
     private final BuildPlugins builds;
     private final List<String> localPaths;
 
@@ -33,7 +34,8 @@ final class Plugins {
 
     private final List<String> names = new ArrayList<>();
 
-    Plugins(final Service service) {
+    Plugins(final Service service, final boolean rebuilds) {
+        this.rebuilds = rebuilds;
         this.service = service;
         builds = new BuildPlugins(service);
         final Section root = service.root();
@@ -105,7 +107,7 @@ final class Plugins {
                     .refuse(
                             plugin,
                             subject,
-                            "Berth compiles the code with esbuild instead, without webpack's settings, so run 'serverless package' first");
+                            "Berth compiles the code with esbuild instead, without webpack's settings, so run 'serverless package' first and add --no-build");
             return;
         }
         service.findings()
@@ -113,7 +115,7 @@ final class Plugins {
                         plugin,
                         subject,
                         isBundler && !name.contains("esbuild")
-                                ? "Berth compiles the code with esbuild instead, without this plugin's settings; the result of 'serverless package' is deployed if it is up to date"
+                                ? "Berth compiles the code with esbuild instead, without this plugin's settings; --no-build deploys the result of 'serverless package'"
                                 : "Berth builds the code itself");
         if (name.contains("esbuild")) {
             reportScripts();
@@ -143,7 +145,10 @@ final class Plugins {
                     .note(node, subject, reason + ", so its result in " + OUTPUT + " is deployed");
         } else {
             service.findings()
-                    .refuse(node, subject, reason + ", so run 'serverless package' first");
+                    .refuse(
+                            node,
+                            subject,
+                            reason + ", so run 'serverless package' first and add --no-build");
         }
     }
 
@@ -154,7 +159,9 @@ final class Plugins {
     private boolean hasOutput() {
         final String[] names =
                 service.root().position().file().resolveSibling(OUTPUT).toFile().list();
-        return names != null && Stream.of(names).anyMatch(name -> name.endsWith(".zip"));
+        return !rebuilds
+                && names != null
+                && Stream.of(names).anyMatch(name -> name.endsWith(".zip"));
     }
 
     /** Returns the patterns for the files of local plugins. */

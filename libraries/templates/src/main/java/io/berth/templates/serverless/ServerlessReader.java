@@ -77,15 +77,15 @@ public final class ServerlessReader {
         final Service service =
                 new Service(root, nameOf(root), stage, new GeneratedStack(findings), findings);
         checkProvider(service.provider());
-        final Plugins plugins = new Plugins(service);
+        final Plugins plugins = new Plugins(service, inputs.rebuilds());
         final BuildStep step = plugins.builds().step();
-        final boolean rebuilds = inputs.rebuilds() || step != null;
         final PythonPlugin python =
                 new PythonPlugin(service, plugins, inputs.parameters().keySet());
         final Map<String, CodeSpec> code =
                 new Translation(
                                 service,
-                                new Packaging(service, plugins, python, usesDotenv, rebuilds))
+                                new Packaging(
+                                        service, plugins, python, usesDotenv, inputs.rebuilds()))
                         .run(isVersion4 ? "nodejs20.x" : "nodejs16.x");
         final Node template = service.stack().template(root);
         final Map<String, String> parameters =
@@ -107,7 +107,7 @@ public final class ServerlessReader {
                                 inputs.secrets(),
                                 inputs.brokerOfRegion(),
                                 inputs.leftOut(),
-                                rebuilds),
+                                inputs.rebuilds()),
                         code),
                 service.stack(),
                 plugins,

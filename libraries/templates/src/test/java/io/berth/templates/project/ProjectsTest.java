@@ -68,7 +68,7 @@ class ProjectsTest {
         final String step =
                 "Metadata: {Berth: {BuildCommand: make, BuildDirectory: .., Build: x}}\n";
         final Path built = write(BUILT, step + Plans.FUNCTION, 20);
-        assertTrue(read().omissions().get(0).reason().contains("--rebuild"));
+        assertTrue(read().omissions().get(0).reason().contains("without --no-build"));
         assertNull(read().step());
         assertEquals(template, Templates.find(template.getParent(), true));
 
@@ -79,7 +79,8 @@ class ProjectsTest {
 
         write("template.yml", Plans.FUNCTION + "    Metadata: {BuildMethod: rust-cargolambda}", 10);
         write(BUILT, Plans.FUNCTION, 20);
-        assertEquals(built, Templates.find(template.getParent(), true));
+        assertEquals(built, Templates.find(template.getParent()));
+        assertThrows(TemplateException.class, () -> Templates.find(template.getParent(), true));
     }
 
     @Test
@@ -93,7 +94,7 @@ class ProjectsTest {
         assertTrue(
                 assertThrows(TemplateException.class, this::read)
                         .getMessage()
-                        .contains("run 'sam build', or name this file"));
+                        .contains("run 'sam build', and name this file"));
         assertEquals(built, Templates.find(built));
     }
 
@@ -198,6 +199,13 @@ class ProjectsTest {
 
         final Path first = write("cdk.out/A.template.json", "{}", 10);
         assertEquals(first, Templates.find(root.resolve("My Shop")));
+
+        final Path project = write("cdk.json", "{}", 10).getParent();
+        assertTrue(
+                assertThrows(TemplateException.class, () -> Templates.find(project, true))
+                        .getMessage()
+                        .endsWith("run 'cdk synth', and name " + first));
+        assertEquals(first, Templates.find(first.getParent(), true));
 
         write("cdk.out/B.template.json", "{}", 10);
         assertTrue(

@@ -1,6 +1,7 @@
 package io.berth.templates.serverless;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -123,7 +124,7 @@ class PluginSettingsTest {
         final Path zip = project.write(".serverless/shop.zip", "");
         assertTrue(zip.toFile().setLastModified(System.currentTimeMillis() + 600_000));
         assertEquals(zip, codeOf(python("", functions), 0).path());
-        assertTrue(python("", functions).omissions().toString().contains("--rebuild"));
+        assertTrue(python("", functions).omissions().toString().contains("--no-build"));
 
         project.rebuilds = true;
         assertEquals(directory, codeOf(python("", functions), 0).path());
@@ -137,6 +138,13 @@ class PluginSettingsTest {
         assertTrue(zip.toFile().setLastModified(System.currentTimeMillis() + 600_000));
         assertEquals(zip, codeOf(project.read("", service), 0).path());
 
+        project.rebuilds = true;
+        assertThrows(TemplateException.class, () -> project.read("", service));
+        assertFalse(
+                project.read("", "plugins: [serverless-webpack]\nfunctions: {f: {handler: f.h}}")
+                        .isComplete());
+
+        project.rebuilds = false;
         assertTrue(zip.toFile().setLastModified(0));
         assertTrue(
                 assertThrows(TemplateException.class, () -> project.read("", service))
