@@ -30,6 +30,9 @@ final class EsbuildRecipe extends BuildRecipe {
     private static final String REQUIRE =
             "--banner:js=globalThis.require ??= (await import('node:module')).createRequire(import.meta.url);";
 
+    private static final Pattern OWN_PATH =
+            Pattern.compile("\\b(__dirname|__filename|import\\.meta\\.(url|dirname|filename))\\b");
+
     private static final String NAME = "esbuild";
     private static final String GRAPH = "imports.json";
     private static final String LOCAL = "(workspace|file|link):.*";
@@ -356,8 +359,9 @@ final class EsbuildRecipe extends BuildRecipe {
                     "typescript", () -> DecoratorMetadata.compile(workspace, project));
             compile(workspace);
         }
-        if (keepsModules()) {
-            compileEachModule(workspace);
+        final JsonNode graph = Json.objectOf(Files.readAllBytes(workspace.own(GRAPH)));
+        if (keepsModules() || isUnasked() && displacedModuleIn(graph).isPresent()) {
+            compileEachModule(workspace, graph);
         }
         return collect(workspace);
     }
@@ -379,17 +383,37 @@ final class EsbuildRecipe extends BuildRecipe {
         return packsSources() && !request.settings().method().equals(BuildSettings.ESBUILD);
     }
 
+    /** Returns a module that uses its own path, but whose bundle lies in another directory. */
+    private Optional<String> displacedModuleIn(final JsonNode graph) throws IOException {
+        for (final JsonNode bundle : graph.path("outputs")) {
+            final Path place = base.resolve(bundle.path("entryPoint").asText()).getParent();
+            for (final Map.Entry<String, JsonNode> input : bundle.path("inputs").properties()) {
+                final Path file = base.resolve(input.getKey());
+                if (!file.getParent().equals(place)
+                        && !input.getKey().contains(NodeProject.MODULES + '/')
+                        && OWN_PATH.matcher(SourceIndex.text(file)).find()) {
+                    return Optional.of(input.getKey());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Replaces the bundles, unless they have resolved an import that Node itself cannot. */
-    private void compileEachModule(final BuildWorkspace workspace) throws IOException {
-        final JsonNode inputs =
-                Json.objectOf(Files.readAllBytes(workspace.own(GRAPH))).path("inputs");
+    private void compileEachModule(final BuildWorkspace workspace, final JsonNode graph)
+            throws IOException {
+        final JsonNode inputs = graph.path("inputs");
         final List<String> files = inputs.propertyStream().map(Map.Entry::getKey).toList();
         if (flags().contains("--format=esm")
                 || files.stream().anyMatch(file -> file.matches("\\.\\./.*|.*\\.[cm][jt]s"))
                 || inputs.findValuesAsText("original").stream()
                         .anyMatch(path -> !path.startsWith(".") || isTypeScript(path))) {
-            workspace.warnings.add(
-                    "the code has ES modules, path aliases or imports from outside, so Berth bundles it, and __dirname is the handler's directory");
+            final Optional<String> displaced = displacedModuleIn(graph);
+            if (displaced.isPresent()) {
+                throw new BuildFailure(
+                        displaced.get()
+                                + " uses its own path, which would change because Berth bundles code with ES modules, path aliases or imports from outside: start from process.env.LAMBDA_TASK_ROOT, or deploy your own build with --no-build");
+            }
             return;
         }
         final List<String> modules = files.stream().filter(EsbuildRecipe::isScript).toList();

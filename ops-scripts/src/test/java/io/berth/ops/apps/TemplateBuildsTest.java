@@ -4,8 +4,10 @@ import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.build.BuildFailure;
 import io.berth.build.BuildProgress;
 import io.berth.build.Builder;
 import io.berth.code.Archive;
@@ -255,9 +257,25 @@ class TemplateBuildsTest implements BuildProgress {
 
         write("tsconfig.json", "{\"compilerOptions\": {\"paths\": {\"@/*\": [\"./src/*\"]}}}");
         write("src/a.ts", "export {page as handler} from '@/mail/render';");
-        final Builder.Job job = firstJob().orElseThrow();
-        assertTrue(filesOf(job.run()).get("src/a.js").contains("__dirname"));
-        assertTrue(job.warnings().get(0).contains("path aliases"));
+        assertTrue(
+                assertThrows(BuildFailure.class, firstJob().orElseThrow()::run)
+                        .getMessage()
+                        .startsWith("src/mail/render.ts uses its own path"));
+
+        write("src/mail/render.ts", "export const page = (): string => 'a page';");
+        assertTrue(filesOf(firstJob().orElseThrow().run()).get("src/a.js").contains("a page"));
+    }
+
+    @Test
+    void shouldKeepAModuleThatUsesItsPathInPlaceIfNoBundlerIsAskedFor() throws IOException {
+        offerEsbuild();
+        write("serverless.yml", SERVICE);
+        write("src/a.ts", "export {page as handler} from './mail/render';");
+        write("src/mail/render.ts", "export const page = (): string => __dirname;");
+
+        assertEquals(
+                Set.of("src/a.js", "src/mail/render.js"),
+                filesOf(firstJob().orElseThrow().run()).keySet());
     }
 
     @Test
