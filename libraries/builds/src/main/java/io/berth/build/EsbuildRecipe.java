@@ -360,6 +360,17 @@ final class EsbuildRecipe extends BuildRecipe {
             compile(workspace);
         }
         final JsonNode graph = Json.objectOf(Files.readAllBytes(workspace.own(GRAPH)));
+        final Optional<Path> secret =
+                secretsAmong(
+                                graph.path("inputs")
+                                        .propertyStream()
+                                        .map(input -> base.resolve(input.getKey()).normalize())
+                                        .toList())
+                        .stream()
+                        .findFirst();
+        if (secret.isPresent()) {
+            throw IgnoredSecrets.refusal(secret.get(), "the bundle");
+        }
         if (keepsModules() || isUnasked() && displacedModuleIn(graph).isPresent()) {
             compileEachModule(workspace, graph);
         }

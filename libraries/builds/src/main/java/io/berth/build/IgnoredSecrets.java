@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
 
 /**
  * Finds the secrets that would be deployed by accident: logins of registries, and the {@code .env}
@@ -36,10 +40,19 @@ public final class IgnoredSecrets {
                     "(?is)\\.?secrets?|credentials|\\.ssh|\\.aws|.*\\.(key|jks|keystore)"
                             + "|(.*[._-])?(env|secrets?|credentials|service[_-]?account(key)?)([._-].*)?\\.(json|ya?ml|toml|ini|properties)");
 
+    private static final long MAX_KEY_FILE_BYTES = 16 << 10;
+    private static final Pattern KEY_TEXT =
+            Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY( BLOCK)?-----|\\bAKIA[A-Z2-7]{16}\\b");
+
+    /** Code that mentions a key may be a library, or the function's own generated code. */
+    private static final Pattern CODE =
+            Pattern.compile("(?s).*\\.([cm]?[jt]sx?|map|pyc?|rb|go|java|class|md|rst)");
+
     private final Map<Path, List<IgnoreRule>> rules = new HashMap<>();
     private final SourceIndex index = new SourceIndex(null);
     private final Path root;
     private final List<IgnoreRule> requested;
+    private final List<String> requestedNames;
 
     /**
      * @param root the directory of the code.
@@ -48,12 +61,15 @@ public final class IgnoredSecrets {
      */
     IgnoredSecrets(final Path root, final Collection<String> requests) {
         this.root = root.toAbsolutePath().normalize();
-        requested =
+        requestedNames =
                 requests.stream()
                         .filter(pattern -> !pattern.startsWith("!"))
                         .flatMap(IgnoreRule::expanded)
                         .map(pattern -> pattern.replaceFirst("/[*/]*$", ""))
                         .map(pattern -> pattern.substring(pattern.lastIndexOf('/') + 1))
+                        .toList();
+        requested =
+                requestedNames.stream()
                         .filter(part -> isSecretName(part.replace("*", "")))
                         .flatMap(part -> IgnoreRule.of(part, false))
                         .toList();
@@ -110,6 +126,24 @@ public final class IgnoredSecrets {
                                                 ignoreFile));
     }
 
+    /** Returns the failure for a secret that cannot be removed from what a build has made. */
+    static BuildFailure refusal(final Path secret, final String container) {
+        return new BuildFailure(
+                "%s would contain the secret %s: keep it out of the build, or add a line such as '!%s' to the project's %s to deploy it"
+                        .formatted(
+                                container,
+                                Builder.shown(secret),
+                                secret.getFileName(),
+                                NPM_IGNORE));
+    }
+
+    /** Returns whether a file of any name has a private key, or an access key of AWS. */
+    static boolean hasKey(final Path file) throws IOException {
+        return !CODE.matcher(file.getFileName().toString()).matches()
+                && file.toFile().length() <= MAX_KEY_FILE_BYTES
+                && KEY_TEXT.matcher(SourceIndex.text(file)).find();
+    }
+
     static boolean isSecretName(final String name) {
         return Stream.of(LOGINS, KEYS, AMBIGUOUS).anyMatch(names -> names.matcher(name).matches());
     }
@@ -136,6 +170,7 @@ public final class IgnoredSecrets {
         return !name.contains(NodeProject.MODULES + '/')
                 && looksSecret(file)
                 && Files.isRegularFile(file)
+                && !requestedNames.contains(file.getFileName().toString())
                 && requested.stream().noneMatch(rule -> rule.matches(name));
     }
 
@@ -150,7 +185,9 @@ public final class IgnoredSecrets {
         }
         // Installed packages lie deeper within an ignored directory than the project's own files.
         final Path directory = file.getParent();
-        if (AMBIGUOUS.matcher(name).matches()
+        if ((AMBIGUOUS.matcher(name).matches()
+                        || hasKey(file)
+                        || name.endsWith(".zip") && hasOwnSecret(file))
                 && (root.startsWith(directory) || !ignoresAllIn(directory.getParent()))) {
             return true;
         }
@@ -160,6 +197,24 @@ public final class IgnoredSecrets {
                     && !ignoresAllIn(up.getParent())) {
                 return true;
             }
+        }
+        return false;
+    }
+
+    /** A zip that an earlier deployment has left among the files has the secrets beside it. */
+    private boolean hasOwnSecret(final Path zip) throws IOException {
+        try (ZipFile entries = new ZipFile(zip.toFile())) {
+            for (final ZipEntry entry : Collections.list(entries.entries())) {
+                final Path file = root.resolve(entry.getName()).normalize();
+                if (file.startsWith(root)
+                        && Files.isRegularFile(file)
+                        && !file.toString().endsWith(".zip")
+                        && includes(file)) {
+                    return true;
+                }
+            }
+        } catch (final ZipException | IllegalArgumentException unreadable) {
+            // It is deployed like any other file.
         }
         return false;
     }

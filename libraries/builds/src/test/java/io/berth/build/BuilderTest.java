@@ -90,6 +90,21 @@ class BuilderTest {
         assertTrue(project.build(request).names().contains(".env"));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"jar cf $$OUT/app.jar .env", "cat .env > $$OUT/app; chmod +x $$OUT/app"})
+    void shouldRefuseASecretWithinWhatTheBuildHasMade(final String command) throws Exception {
+        project.offer("jar", "chmod").write("fn/.env", "PASSWORD=dummy");
+        project.write(".gitignore", ".env");
+        recipe("OUT=\"$(ARTIFACTS_DIR)\"; " + command);
+        final String refusal =
+                assertThrows(BuildFailure.class, () -> project.build(request)).getMessage();
+        assertTrue(refusal.contains("would contain the secret"), refusal);
+
+        project.write(".npmignore", "!.env");
+        assertEquals(1, project.build(request).names().size());
+    }
+
     @Test
     void shouldFindTheResultOfAnotherClone() throws Exception {
         final String digest = project.build(request).digest();

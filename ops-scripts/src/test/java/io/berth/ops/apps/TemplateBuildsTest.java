@@ -465,4 +465,22 @@ class TemplateBuildsTest implements BuildProgress {
         assertTrue(files.get("src/word.js").contains("current"));
         assertFalse(files.toString().contains("stale"));
     }
+
+    @Test
+    void shouldBundleAnIgnoredSecretOnlyOnRequest() throws IOException {
+        offerEsbuild();
+        write("serverless.yml", SERVICE + "plugins: [serverless-esbuild]");
+        write(".gitignore", "credentials.json");
+        write("src/credentials.json", "{\"password\": \"dummy\"}");
+        write(
+                "src/a.ts",
+                "import login from './credentials.json'; export const handler = () => login;");
+        assertTrue(
+                assertThrows(BuildFailure.class, firstJob().orElseThrow()::run)
+                        .getMessage()
+                        .contains("'!credentials.json'"));
+
+        write(".npmignore", "!credentials.json");
+        assertTrue(filesOf(firstJob().orElseThrow().run()).get("src/a.js").contains("dummy"));
+    }
 }

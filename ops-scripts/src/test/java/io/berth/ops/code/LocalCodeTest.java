@@ -235,6 +235,9 @@ class LocalCodeTest {
                 ".gitignore:*.key;staging.key: | staging.key | false",
                 ".gitignore:*.json;service-account.json: | service-account.json | false",
                 ".gitignore:config/;config/credentials.json: | config/credentials.json | false",
+                ".gitignore:*.json;shop-4f3a.json:-----BEGIN PRIVATE KEY----- | shop-4f3a.json | false",
+                ".gitignore:*.csv;admin.csv:AKIAIOSFODNN7EXAMPLE,x | admin.csv | false",
+                ".gitignore:*.js;parse.js:-----BEGIN PRIVATE KEY----- | parse.js | true",
                 ".gitignore:*.json;generated.json: | generated.json | true",
                 ".gitignore:secrets/;secrets/db.txt: | secrets/db.txt | false",
                 ".gitignore:*.js;secrets/read.js: | secrets/read.js | true",
@@ -250,6 +253,19 @@ class LocalCodeTest {
         assertEquals(
                 !isPacked && !name.endsWith("rc"),
                 notes.toString().contains("lists " + name + ", so Berth leaves"));
+    }
+
+    @Test
+    void shouldLeaveOutAnIgnoredZipThatHasASecretOfTheProject() throws IOException {
+        final Path project = tree("app.py:;.gitignore:*.zip\n.env;.env:A=b");
+        new SourceTree(project.resolve(".env")).pack(project.resolve("earlier.zip"));
+        new SourceTree(project.resolve("app.py")).pack(project.resolve("assets.zip"));
+
+        final List<String> names =
+                LocalCode.pack(project, dir.resolve("code.zip"), notes::add).names();
+        assertEquals(
+                List.of("assets.zip"),
+                names.stream().filter(name -> name.endsWith(".zip")).toList());
     }
 
     @Test
