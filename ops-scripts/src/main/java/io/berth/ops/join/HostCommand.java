@@ -130,7 +130,7 @@ abstract class HostCommand extends WritingCommand implements RunsCommands {
         }
         Checks.check(
                 roles.contains(HostRole.WORKER) || worker.arguments().isEmpty(),
-                "--memory, --zone, --labels and --isolation apply only to a worker");
+                "--memory, --zone, --labels and --isolation apply only to a worker: omit them, or add worker to --roles");
         Checks.check(
                 HostService.of(roles).isEmpty() || SetUpCommand.serviceUser(output).isAvailable(),
                 "run this as root, on a host where Berth is installed with its user berth");

@@ -23,7 +23,8 @@ public final class AllowedUsers {
         final List<String> users = given.stream().map(String::strip).distinct().toList();
         if (users.contains(LocalUsers.ALL) || users.contains(NONE)) {
             if (users.size() > 1) {
-                throw new UserError("--allow-user takes all or none only without other users");
+                throw new UserError(
+                        "--allow-user has all or none beside other users: give either that word or the users");
             }
             return users.contains(NONE) ? "" : LocalUsers.ALL;
         }

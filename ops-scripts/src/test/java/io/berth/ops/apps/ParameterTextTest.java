@@ -52,7 +52,7 @@ class ParameterTextTest {
                 assertThrows(UserError.class, () -> ParameterOverrides.parse("secret"))
                         .getMessage());
         assertEquals(
-                "the value of a parameter has no closing \"",
+                "the value of a parameter has no closing \": add it",
                 assertThrows(UserError.class, () -> ParameterOverrides.parse("A=\"secret"))
                         .getMessage());
         final Path file = Files.writeString(dir.resolve("values"), "{\n\"A\": secret}");

@@ -73,7 +73,7 @@ public final class ParameterOverrides {
                 word.append(c);
             }
         }
-        check(quote == 0, "the value of a parameter has no closing " + quote);
+        check(quote == 0, "the value of a parameter has no closing " + quote + ": add it");
         final List<StringBuilder> joined = new ArrayList<>();
         for (final StringBuilder word : words) {
             if (word.isEmpty()) {

@@ -193,7 +193,11 @@ final class PythonPlugin {
             if (item.isScalar() && item.text().matches("[\\w.,-]+")) {
                 names.add(item.text());
             } else {
-                service.findings().refuse(item, "an item of " + key, "it is no name of a group");
+                service.findings()
+                        .refuse(
+                                item,
+                                "an item of " + key,
+                                "it is no name of a group: use only letters, digits and . _ -");
             }
         }
         return names.isEmpty() ? "" : " --" + option + '=' + String.join(",", names);
