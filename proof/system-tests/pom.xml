@@ -36,8 +36,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables><io.berth.short.lived>true</io.berth.short.lived></systemPropertyVariables>
-          <!-- Tests name versions that the host may lack. The guides run without this. -->
-          <environmentVariables><BERTH_WORKER_OTHER_RUNTIMES>allow</BERTH_WORKER_OTHER_RUNTIMES></environmentVariables>
         </configuration>
       </plugin>
     </plugins>

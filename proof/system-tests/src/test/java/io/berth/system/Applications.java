@@ -42,7 +42,7 @@ abstract class Applications {
                 """
                 Transform: AWS::Serverless-2016-10-31
                 Globals:
-                  Function: {Runtime: nodejs22.x, Handler: index.handler, CodeUri: src, Timeout: %s}
+                  Function: {Runtime: nodejs22.x, Handler: index.handler, CodeUri: src, Timeout: %s, Environment: {Variables: {BERTH_ALLOW_OTHER_RUNTIME: "true"}}}
                 Resources:
                 """;
         return Files.writeString(

@@ -89,7 +89,9 @@ class InstalledRuntimesTest {
         berth.ok("cluster stop");
         Files.writeString(
                 dir.resolve("cluster/worker-0/worker.properties"),
-                "berth.worker.default.layers=off\nberth.worker.installed.runtimes=" + root + "\n",
+                "berth.worker.other.runtimes=allow\nberth.worker.default.layers=off\nberth.worker.installed.runtimes="
+                        + root
+                        + "\n",
                 StandardOpenOption.APPEND);
         berth.ok("cluster start");
         write("shop/template.yaml", TEMPLATE);

@@ -178,9 +178,14 @@ public final class TestCluster extends Harness {
     private void launchFrontEndsAndWorkers() throws IOException {
         if (!local().frontEnds().processes().isEmpty()) {
             for (final LocalProcess worker : local().workers()) {
+                // Tests of Lambda's API and of templates name versions that the host may lack.
                 PropertiesFile.update(
                         worker.directory().resolve("worker.properties"),
-                        Map.of("berth.worker.endpoint.url", url(0)));
+                        Map.of(
+                                "berth.worker.endpoint.url",
+                                url(0),
+                                "berth.worker.other.runtimes",
+                                "allow"));
             }
         }
         local().frontEnds().processes().forEach(local()::start);
