@@ -154,6 +154,10 @@ public final class TestCluster extends Harness {
             if (Boolean.getBoolean(WITH_LINKS)) {
                 LocalLinks.require(local);
             }
+            // A released worker would refuse the setting.
+            if (!context.workerMain().equals(ReleasedProcess.class.getName())) {
+                assertDoesNotThrow(cluster::allowOtherRuntimes);
+            }
             assertDoesNotThrow(() -> prepare.accept(local));
             final ClusterStarter starter = new ClusterStarter(local, line -> {});
             starter.start(
@@ -172,20 +176,26 @@ public final class TestCluster extends Harness {
         }
     }
 
+    /** Tests of Lambda's API and of templates name versions that the host may lack. */
+    private void allowOtherRuntimes() throws IOException {
+        if (!local().frontEnds().processes().isEmpty()) {
+            for (final LocalProcess worker : local().workers()) {
+                PropertiesFile.update(
+                        worker.directory().resolve("worker.properties"),
+                        Map.of("berth.worker.other.runtimes", "allow"));
+            }
+        }
+    }
+
     /**
      * Starts them together. The starter would wait for each front end, in case its port is taken.
      */
     private void launchFrontEndsAndWorkers() throws IOException {
         if (!local().frontEnds().processes().isEmpty()) {
             for (final LocalProcess worker : local().workers()) {
-                // Tests of Lambda's API and of templates name versions that the host may lack.
                 PropertiesFile.update(
                         worker.directory().resolve("worker.properties"),
-                        Map.of(
-                                "berth.worker.endpoint.url",
-                                url(0),
-                                "berth.worker.other.runtimes",
-                                "allow"));
+                        Map.of("berth.worker.endpoint.url", url(0)));
             }
         }
         local().frontEnds().processes().forEach(local()::start);
