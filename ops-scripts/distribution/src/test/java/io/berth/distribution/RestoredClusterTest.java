@@ -88,7 +88,8 @@ class RestoredClusterTest {
         operator.await("berth cluster status --json | jq .eventStore.paused", "^true");
         assertFalse(operator.run("berth logs marked-function").contains("waiting-"));
         operator.run("berth events resume --all");
-        operator.await("berth logs marked-function | grep -o 'waiting-.' | sort -u | wc -l", "^5");
+        operator.await(
+                "berth logs marked-function | grep -o 'waiting-.' | sort -u | wc -l", "(?m)^5$");
         assertEquals(
                 "",
                 operator.run(
