@@ -14,8 +14,6 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What pages point to is there: files, headings, and the classes that the map of the code names.
@@ -90,24 +88,5 @@ class LinksTest {
                                         heading.replaceAll("[^\\p{L}\\p{N}_ -]", "")
                                                 .replace(' ', '-')));
         return anchors;
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "correctness",
-                "event-store",
-                "failure-modes",
-                "front-end",
-                "install",
-                "isolation",
-                "low-latency",
-                "operating",
-                "performance",
-                "placement",
-                "simulation"
-            })
-    void shouldKeepThePagesThatReleasedProgramsName(final String page) {
-        assertTrue(Files.exists(ROOT.resolve("docs/" + page + ".md")));
     }
 }

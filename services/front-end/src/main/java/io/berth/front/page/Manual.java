@@ -7,16 +7,11 @@ import io.berth.front.http.Response;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ResourceBundle;
 import org.commonmark.node.Node;
 import org.commonmark.renderer.html.HtmlRenderer;
 
 /** Serves the manual of this release as HTML, so that the console can link to it on any network. */
 final class Manual {
-    private static final List<String> FOLDERS =
-            List.of("start", "develop", "operate", "reference", "design", "internals");
-    private static final ResourceBundle RENAMED =
-            ResourceBundle.getBundle("io.berth.front.page.renamed-pages");
     private static final int MOST_HITS = 30;
     private static final int MAX_QUERY = 200;
     private static final String FRAME =
@@ -48,16 +43,6 @@ final class Manual {
 
     /** Returns the page, picture or example with this path of {@link ManualFiles}. */
     static Response get(final String path) {
-        final String name = RENAMED.containsKey(path) ? RENAMED.getString(path) : path;
-        // Release 0.3 had no folders, and its links must keep working.
-        for (final String folder : FOLDERS) {
-            if (ManualFiles.read('/' + folder + name) != null) {
-                return Response.empty(301)
-                        .header(
-                                "Location",
-                                "../".repeat(path.split("/").length - 2) + folder + name);
-            }
-        }
         final byte[] content = ManualFiles.read(path);
         if (content == null) {
             throw LambdaError.notFound(

@@ -22,7 +22,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ManualTest {
@@ -149,17 +148,5 @@ class ManualTest {
             })
     void shouldServeNothingElse(final String path) {
         assertEquals(404, assertThrows(LambdaError.class, () -> Manual.get(path)).status());
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "/tutorial.md, start/tutorial.md",
-        "/event-store.md, operate/event-store.md",
-        "/explain.md, develop/explain-a-call.md",
-        "/protocol/load.md, ../internals/protocol/load.md"
-    })
-    void shouldRedirectTheLinksOfEarlierReleases(final String path, final String location) {
-        assertEquals(301, Manual.get(path).status());
-        assertEquals(location, Manual.get(path).headers().get("Location"));
     }
 }
