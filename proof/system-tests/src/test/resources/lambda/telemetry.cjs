@@ -1,4 +1,4 @@
-// Sets OpenTelemetry up as docs/develop/tracing.md describes. NODE_OPTIONS loads it before the handler.
+// Sets OpenTelemetry up as docs/lambda/develop/tracing.md describes. NODE_OPTIONS loads it before the handler.
 const { OTLPTraceExporter } = require("@opentelemetry/exporter-trace-otlp-proto");
 const { AwsLambdaInstrumentation } = require("@opentelemetry/instrumentation-aws-lambda");
 const { AWSXRayLambdaPropagator } = require("@opentelemetry/propagator-aws-xray-lambda");

@@ -5,7 +5,7 @@ import java.util.stream.IntStream;
 
 /**
  * Decides whether a new version is worse than the old one, good enough, or not known yet. It is
- * pure, and may be asked as often as figures arrive. {@code docs/develop/rollouts.md} states the
+ * pure, and may be asked as often as figures arrive. {@code docs/lambda/develop/rollouts.md} states the
  * rule.
  *
  * @param errorMargin the additional share of failed calls that is tolerated, above 0 and below 1.

@@ -41,7 +41,7 @@ final class StoreLeader {
                             () ->
                                     new EventStoreException(
                                             Outcome.NO_STORE,
-                                            "the cluster has no event store; docs/operate/event-store.md shows how to add one"))
+                                            "the cluster has no event store; docs/lambda/operate/event-store.md shows how to add one"))
                     .ingress();
         } catch (final IOException failure) {
             throw new EventStoreException(

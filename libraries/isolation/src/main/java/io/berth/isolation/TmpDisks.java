@@ -77,7 +77,7 @@ final class TmpDisks implements AutoCloseable {
         } catch (final IOException failed) {
             return none(
                     IN_MEMORY + "no disk image can be mounted: " + failed.getMessage(),
-                    "run the worker as berth-worker.service, which starts berth-tmp.service (docs/operate/isolation.md)");
+                    "run the worker as berth-worker.service, which starts berth-tmp.service (docs/lambda/operate/isolation.md)");
         }
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a launcher adds to a cold start. Not part of the build: docs/operate/isolation.md has the
+ * What a launcher adds to a cold start. Not part of the build: docs/lambda/operate/isolation.md has the
  * command.
  */
 class LaunchBenchmark {

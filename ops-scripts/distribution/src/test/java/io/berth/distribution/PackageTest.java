@@ -87,7 +87,7 @@ class PackageTest {
         try (Installation host = new Installation(directory)) {
             host.type(
                     0,
-                    "cd usr/share/doc/berth && ls README.md CHANGELOG.md CONTRIBUTING.md docs/start/tutorial.md"
+                    "cd usr/share/doc/berth && ls README.md CHANGELOG.md CONTRIBUTING.md docs/lambda/tutorial.md"
                             + " client/README.md sbe-schemas/README.md services/worker/README.md"
                             + " examples/README.md && test -x examples/shell/bootstrap");
         }

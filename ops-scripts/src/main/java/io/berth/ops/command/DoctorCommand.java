@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
                     + "start, or not as its profile intends), with the value found, the recommended value and how to set it. The"
                     + " command reads /proc and /sys, tests the node's disk for a second, and changes nothing. For a worker, it "
                     + "starts one sandbox. Started by root, it checks settings in /etc/berth as the user berth.",
-            "Exits with 1 if a check fails. See docs/operate/low-latency.md and docs/operate/isolation.md for the settings."
+            "Exits with 1 if a check fails. See docs/operate/low-latency.md and docs/lambda/operate/isolation.md for the settings."
         })
 public final class DoctorCommand extends ReportingCommand {
     @Option(

@@ -26,7 +26,7 @@ public final class EventStoreChecks {
                         member.members().size() == node.members().size(),
                         member.members().size() + " for " + node.members().size() + " node(s)",
                         "one on each node's host, so that events survive the same failures",
-                        "see docs/operate/event-store.md");
+                        "see docs/lambda/operate/event-store.md");
         return List.of(library(), access.of("node key"), size.of("event members"));
     }
 
@@ -42,7 +42,7 @@ public final class EventStoreChecks {
                                         + platform
                                         + " with this C library",
                                 "the library, which the event store needs",
-                                "install the full rocksdbjni jar, as docs/operate/event-store.md describes");
+                                "install the full rocksdbjni jar, as docs/lambda/operate/event-store.md describes");
         return finding.of("rocksdb");
     }
 

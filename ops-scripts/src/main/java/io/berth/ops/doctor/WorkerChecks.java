@@ -165,8 +165,8 @@ public final class WorkerChecks {
                             none.getMessage(),
                             "a launcher that works",
                             settings.kind() == LauncherKind.MICROVM
-                                    ? "docs/operate/micro-vms.md"
-                                    : "docs/operate/isolation.md"));
+                                    ? "docs/lambda/operate/micro-vms.md"
+                                    : "docs/lambda/operate/isolation.md"));
         }
     }
 

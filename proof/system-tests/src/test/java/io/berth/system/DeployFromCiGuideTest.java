@@ -21,7 +21,7 @@ class DeployFromCiGuideTest {
         Program.requireAll("node", "curl", "jq");
         final Path esbuild = Guide.ROOT.resolve("node_modules/esbuild/bin/esbuild");
         assumeTrue(Files.exists(esbuild), "npm ci has not been run");
-        try (Guide guide = new Guide("docs/guides/deploy-from-ci.md", directory)) {
+        try (Guide guide = new Guide("docs/lambda/guides/deploy-from-ci.md", directory)) {
             guide.program("esbuild", "exec '%s' \"$@\"".formatted(esbuild))
                     .program("npm", "echo 'this test must need no registry'; exit 1")
                     // The dry run must not find a cluster of the user who runs the tests.

@@ -21,7 +21,7 @@ class SecretsAndLoginsGuideTest {
         Program.requireAll("node", "curl");
         final Path provider = Guide.ROOT.resolve("node_modules/.bin/oauth2-mock-server");
         assumeTrue(Files.exists(provider), "npm ci has not been run");
-        try (Guide guide = new Guide("docs/guides/secrets-and-logins.md", directory)) {
+        try (Guide guide = new Guide("docs/lambda/guides/secrets-and-logins.md", directory)) {
             guide.program("npx", "shift 2; exec '%s' \"$@\"".formatted(provider))
                     .freePorts(8080, 9000)
                     .run(6);

@@ -22,7 +22,7 @@ class TutorialTest {
         final Path packages = Guide.ROOT.resolve("node_modules");
         assumeTrue(Files.exists(packages.resolve("ms")), "npm ci has not been run");
         Files.createSymbolicLink(dir.resolve("examples"), Guide.ROOT.resolve("examples"));
-        try (Guide guide = new Guide("docs/start/tutorial.md", dir)) {
+        try (Guide guide = new Guide("docs/lambda/tutorial.md", dir)) {
             guide.program(
                             "npm",
                             "[ \"$1 $2\" = 'install --prefix' ] && mkdir \"$3/node_modules\" &&"

@@ -41,7 +41,7 @@ class MigrationGuideTest {
         assumeTrue(Files.exists(dynalite), "npm ci has not been run");
         Files.createSymbolicLink(directory.resolve("examples"), Guide.ROOT.resolve("examples"));
         try (BrokerProcess broker = BrokerProcess.sqs(directory);
-                Guide guide = new Guide("docs/guides/migrate-from-aws.md", directory)) {
+                Guide guide = new Guide("docs/lambda/guides/migrate-from-aws.md", directory)) {
             broker.start();
             broker.awaitListening();
             guide.program("docker", "true")

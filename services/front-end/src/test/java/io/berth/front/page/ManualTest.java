@@ -72,7 +72,7 @@ class ManualTest {
         }
         assertTrue(
                 html(Manual.get("/repository/README.md"))
-                        .contains("href=\"../../manual/start/tutorial.md\""));
+                        .contains("href=\"../../manual/lambda/tutorial.md\""));
     }
 
     @Test

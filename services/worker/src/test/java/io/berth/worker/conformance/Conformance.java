@@ -85,7 +85,7 @@ abstract class Conformance {
         final String manual =
                 Files.readString(
                                 Path.of(
-                                        "../../docs/develop",
+                                        "../../docs/lambda/develop",
                                         language.name().replace("node", "nodejs") + ".md"))
                         .concat(Files.readString(Path.of("../../docs/operate/upgrading.md")))
                         .replaceAll("\\s+", " ");

@@ -1,5 +1,5 @@
 // Runs a Node handler against the Runtime API of a Berth worker, as AWS's runtime clients would.
-// docs/develop/nodejs.md lists the intended differences.
+// docs/lambda/develop/nodejs.md lists the intended differences.
 "use strict";
 
 const { buffered } = require("./call.cjs");
