@@ -5,8 +5,8 @@ import java.util.stream.IntStream;
 
 /**
  * Decides whether a new version is worse than the old one, good enough, or not known yet. It is
- * pure, and may be asked as often as figures arrive. {@code docs/lambda/develop/rollouts.md} states the
- * rule.
+ * pure, and may be asked as often as figures arrive. {@code docs/lambda/develop/rollouts.md} states
+ * the rule.
  *
  * @param errorMargin the additional share of failed calls that is tolerated, above 0 and below 1.
  * @param slowdown a call is slow if it takes this many times the old version's 95th percentile.

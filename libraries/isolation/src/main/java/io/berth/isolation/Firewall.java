@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The nftables rules of the sandboxes' router. docs/lambda/operate/isolation.md lists them in a table. */
+/**
+ * The nftables rules of the sandboxes' router. docs/lambda/operate/isolation.md lists them in a
+ * table.
+ */
 final class Firewall {
     private static final int MAX_PORT = 65_535;
 

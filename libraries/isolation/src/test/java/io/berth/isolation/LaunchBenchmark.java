@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a launcher adds to a cold start. Not part of the build: docs/lambda/operate/isolation.md has the
- * command.
+ * What a launcher adds to a cold start. Not part of the build: docs/lambda/operate/isolation.md has
+ * the command.
  */
 class LaunchBenchmark {
     private static final int ROUNDS = Integer.getInteger("berth.starts", 60);

@@ -182,9 +182,10 @@ class InstalledClusterTest {
                         awaitSeries(
                                 query.replace("$cell", "prod").replace("$__rate_interval", "1m")));
         rules.forEach(query -> awaitSeries("(" + query + ") or vector(1)"));
+        final Path manual = directory.resolve("usr/share/doc/berth/docs");
         final String documented =
-                Files.readString(
-                        directory.resolve("usr/share/doc/berth/docs/operate/monitoring.md"));
+                Files.readString(manual.resolve("operate/monitoring.md"))
+                        + Files.readString(manual.resolve("lambda/operate/monitoring.md"));
         METRIC.matcher(rules + documented)
                 .results()
                 .map(name -> name.group())

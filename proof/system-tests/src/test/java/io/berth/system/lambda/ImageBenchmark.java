@@ -38,8 +38,9 @@ import software.amazon.awssdk.services.lambda.model.LastUpdateStatus;
 import software.amazon.awssdk.services.lambda.model.PackageType;
 
 /**
- * Measures what a 2 GiB image costs. It runs only when it is named; docs/reference/performance.md
- * has the command and the method. It needs about 15 GB of temporary space.
+ * Measures what a 2 GiB image costs. It runs only when it is named;
+ * docs/lambda/reference/performance.md has the command and the method. It needs about 15 GB of
+ * temporary space.
  */
 class ImageBenchmark {
     private static final int FILES = 8_192;
