@@ -15,6 +15,7 @@ import io.berth.tls.LinkSettings;
 import io.berth.wire.Identity;
 import io.berth.wire.PublicKey;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -128,13 +129,20 @@ public final class NodeCommand {
 
         private void check(
                 final NodeConfiguration node, final HostSettings settings, final HostAddress self) {
+            if (allowsClearText
+                    || self.isLoopback()
+                    || settings.stored(MEMBERS) != null
+                    || settings.stored(LinkSettings.KEY) != null) {
+                return;
+            }
             Checks.check(
-                    allowsClearText
-                            || self.isLoopback()
-                            || settings.stored(MEMBERS) != null
-                            || settings.stored(LinkSettings.KEY) != null
-                            || node.access().tls().links().isRequired(),
-                    "this node would send calls and its Raft log in clear text: first run 'berth node master-key' for a new cluster or copy the cluster's master.key and ca.crt here, or add --allow-clear-text");
+                    node.access().tls().links().isRequired(),
+                    "this node would send calls and its Raft log in clear text: copy the cluster's master.key and ca.crt to %s, run 'berth node master-key --config %s' for a new cluster, or add --allow-clear-text"
+                            .formatted(file().getParent(), quoted(file())));
+            Checks.check(
+                    Files.exists(node.access().masterKey()),
+                    "a node needs the cluster's master key: copy it from another node's host to "
+                            + node.access().masterKey());
         }
 
         private void printNextSteps(

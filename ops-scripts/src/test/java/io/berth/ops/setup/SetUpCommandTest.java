@@ -77,8 +77,14 @@ class SetUpCommandTest {
     }
 
     @Test
-    void shouldEncryptANewClusterWhoseMasterKeyCameFirst() {
+    void shouldEncryptANewClusterWhoseMasterKeyCameFirst() throws IOException {
         BERTH.ok("node master-key --config", file());
+        final Path key = file().resolveSibling("master.key");
+        final Path elsewhere = Files.move(key, directory.resolve("key"));
+        assertHas(
+                run(2, "node init --open --id 0 --nodes " + NODES),
+                "needs the cluster's master key");
+        Files.move(elsewhere, key);
 
         assertHas(run(0, "node init --open --id 0 --nodes " + NODES), "TCP 20115");
 
