@@ -111,7 +111,7 @@ public final class ClusterRestore {
         }
     }
 
-    private void failIfANodeRuns() {
+    public void failIfANodeRuns() {
         for (final LocalProcess node : cluster.nodes()) {
             if (node.isRunning()) {
                 throw new UserError(

@@ -404,6 +404,11 @@ public final class ClusterCommand {
                     EventRestore.of(cluster, source, eventChoice(), out::println);
             events.requireStore(
                     !cluster.eventMembers().isEmpty(), "berth cluster start --event-members 1");
+            final ClusterRestore restore = new ClusterRestore(cluster, out::println);
+            if (!events.isAlone()) {
+                // This comes first, because a stopped store may need no consent.
+                restore.failIfANodeRuns();
+            }
             events.requireConsent(cluster.eventMembers().stream().map(NodeFiles::data).toList());
             if (events.isAlone()) {
                 events.replace(cluster);
@@ -413,7 +418,6 @@ public final class ClusterCommand {
                 }
                 return Map.of("eventMembers", cluster.eventMembers().size());
             }
-            final ClusterRestore restore = new ClusterRestore(cluster, out::println);
             final int epoch = restore.replace(source, revoke.names().toArray(String[]::new));
             events.replace(cluster);
             BackupKey.problem(source, LocalMasterKey.files(cluster)).ifPresent(output::warn);
