@@ -216,8 +216,7 @@ public final class StatusTool {
             out.println(
                     required
                             ? "keys: required"
-                            : "keys: not required, so anyone who can reach the cluster has full access ('berth"
-                                    + " keys require')");
+                            : "keys: not required, so anyone who can connect has full access ('berth keys require'); a local cluster admits only your user and those of --allow-user");
         }
         out.println(report.get("backups"));
         if (report.get("eventStore") instanceof Map<?, ?> store) {
