@@ -95,12 +95,44 @@ class SafeDeploymentsTest {
     @Test
     void shouldRefuseAnotherDirectoryWithoutARepositoryUnlessTheApplicationIsNamed()
             throws IOException {
-        deploy(write("shop", function("F", "Description: shop"))).ok();
+        final Path shop = write("shop", function("F", "Description: shop"));
+        deploy(shop).ok();
         final Path copy = write("copy", function("F", "Description: copy"));
         assertSays(1, "to replace it, give --name backend or --take-over", deploy(copy));
         assertEquals("shop", description());
         deploy(copy, "--name backend").ok();
+        assertSays(1, "to replace it, give --name backend or --take-over", deploy(shop));
+        deploy(copy).ok();
         assertEquals("copy", description());
+    }
+
+    @Test
+    void shouldNotDeployAProjectTwiceUnderTheNameOfItsStack() throws IOException {
+        final String settings = "default: {deploy: {parameters: {stack_name: orders}}}";
+        final Path shop = write("shop", function("F", ""));
+        deploy(shop).ok();
+        Files.writeString(shop.resolve("samconfig.yaml"), settings);
+        assertSays(1, "give --name backend to update that one, or --name orders", deploy(shop));
+
+        final Path blog = write("blog", function("F", ""));
+        Files.writeString(blog.resolve("samconfig.yaml"), settings);
+        assertSays(0, "Application orders is at release 1", deploy(blog));
+    }
+
+    @Test
+    void shouldStopAtAnUnknownOverrideWhileAParameterHasOnlyItsDefault() throws IOException {
+        final Path shop =
+                write(
+                        "shop",
+                        function("F", "Description: !Ref Stage"),
+                        "Parameters: {Stage: {Type: String, Default: dev}}");
+        final String settings = "[default.deploy.parameters]\nparameter_overrides = '%s'";
+        Files.writeString(shop.resolve("samconfig.toml"), settings.formatted("Stag=prod"));
+        assertSays(1, "parameter Stag: the template has no use for a value", deploy(shop));
+
+        Files.writeString(shop.resolve("samconfig.toml"), settings.formatted("Stage=prod Old=1"));
+        deploy(shop).ok();
+        assertEquals("prod", description());
     }
 
     @Test

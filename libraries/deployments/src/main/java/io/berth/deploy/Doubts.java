@@ -146,6 +146,17 @@ public final class Doubts {
         return isNamed ? List.of() : List.of(cause + "--name " + application + " or --take-over");
     }
 
+    /** Returns the refusal to deploy a project again under a new name, or nothing. */
+    public static List<String> aboutFormerName(
+            final String name, final String former, final AppRecord ofFormer, final Origin origin) {
+        return ofFormer.current() == null
+                        || ofFormer.origin() != null && !origin.isSameProjectAs(ofFormer.origin())
+                ? List.of()
+                : List.of(
+                        "this project may already be deployed as application %s, but its stack_name is %s: give --name %1$s to update that one, or --name %2$s to deploy another"
+                                .formatted(former, name));
+    }
+
     private static boolean losesRoutes(final Release current, final Release wanted) {
         return !routesOf(wanted).containsAll(routesOf(current));
     }

@@ -127,7 +127,9 @@ public record Origin(List<String> repositories, List<String> directories) {
 
     /** Returns what to record after a deployment from here. {@code recorded} may be null. */
     public Origin succeeding(final Origin recorded) {
-        return recorded == null || recorded.repositories.isEmpty() && !repositories.isEmpty()
+        return recorded == null
+                        || !isSameProjectAs(recorded)
+                        || recorded.repositories.isEmpty() && !repositories.isEmpty()
                 ? this
                 : recorded;
     }

@@ -360,6 +360,7 @@ public final class DeployCommand extends AppCommand {
         if (cluster != null) {
             plan.deleteOldVersions();
             plan.addObstacles(RuntimeNeeds.obstacles(application, cluster));
+            plan.addObstacles(aboutFormerName(cluster));
         }
         if (!takesOver) {
             plan.addObstacles(
@@ -422,6 +423,16 @@ public final class DeployCommand extends AppCommand {
                 .filter(function -> function.isolatesTenantIds() && isRouted(function.name()))
                 .forEach(function -> output.warn(TenantIsolationMode.failsRoutes(function.name())));
         return report;
+    }
+
+    /** A second copy under the stack's name would run each schedule and mapping twice. */
+    private List<String> aboutFormerName(final AppCluster cluster) throws IOException {
+        final Optional<String> former = Templates.defaultNameOf(source.template());
+        if (source.isNamed() || record.current() != null || former.isEmpty()) {
+            return List.of();
+        }
+        return Doubts.aboutFormerName(
+                application.name(), former.get(), cluster.apps.read(former.get()), source.origin());
     }
 
     private boolean isRouted(final String function) {

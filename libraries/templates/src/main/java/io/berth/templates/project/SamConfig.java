@@ -54,12 +54,9 @@ record SamConfig(Path file, JsonNode content) {
         return value.isMissingNode() ? content.at("/default/global/parameters/" + key) : value;
     }
 
-    /**
-     * Returns the stack's name, or null. Stored applications with settings in YAML have the name of
-     * their directory, and would be deployed twice under another.
-     */
+    /** Returns the stack's name, or null. */
     String stackName() {
-        return file != null && file.endsWith(TOML) ? get("stack_name").textValue() : null;
+        return get("stack_name").textValue();
     }
 
     /** Returns the region, or null. */

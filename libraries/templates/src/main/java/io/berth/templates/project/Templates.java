@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The entry point for reading a template of any supported kind. */
@@ -48,6 +49,13 @@ public final class Templates {
     /** Returns whether the template is a file of the Serverless Framework, which has stages. */
     public static boolean hasStages(final Path template) {
         return ServerlessReader.recognises(Documents.parse(template, Documents.text(template)));
+    }
+
+    /** Returns the name of a template's application if no setting gives one, or else nothing. */
+    public static Optional<String> defaultNameOf(final Path template) {
+        return hasStages(template)
+                ? Optional.empty()
+                : Optional.of(Projects.nameOf(template, null));
     }
 
     /** Reads a template, or throws {@link TemplateException}. It needs no code and no cluster. */
@@ -109,6 +117,14 @@ public final class Templates {
             final Map<String, String> overrides,
             final Map<String, String> parameters) {
         Node declared = root.get("Parameters");
+        // An unknown name may be a misspelling, if some parameter is left to its default.
+        final boolean passesUnknown =
+                declared.isMap()
+                        && declared.entries().keySet().stream()
+                                .anyMatch(
+                                        name ->
+                                                !overrides.containsKey(name)
+                                                        && !parameters.containsKey(name));
         for (final Map.Entry<String, String> override : overrides.entrySet()) {
             final Node declaration = declared.get(override.getKey());
             if (declaration.get("Type").text("").startsWith(StackReader.STORED_PARAMETER)) {
@@ -118,7 +134,7 @@ public final class Templates {
                                 declaration.with(
                                         "Default",
                                         Node.text(declaration.position(), override.getValue())));
-            } else if (!declaration.isAbsent()) {
+            } else if (!declaration.isAbsent() || passesUnknown) {
                 parameters.putIfAbsent(override.getKey(), override.getValue());
             }
         }
