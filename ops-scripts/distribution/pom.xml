@@ -75,7 +75,7 @@
               <execution>
                 <id>linux-jars</id><phase>prepare-package</phase><goals><goal>exec</goal></goals>
                 <configuration>
-                  <commandlineArgs>-XX:TieredStopAtLevel=1 src/build/LinuxJars.java target/deb/lib %classpath lz4-java snappy-java zstd-jni</commandlineArgs>
+                  <commandlineArgs>-XX:TieredStopAtLevel=1 src/build/LinuxJars.java target/deb/lib %classpath jna lz4-java snappy-java zstd-jni</commandlineArgs>
                 </configuration>
               </execution>
             </executions>
@@ -91,7 +91,7 @@
                 <data>
                   <type>archive</type><src>${project.basedir}/../target/berth-${project.version}.tar.gz</src>
                   <includes>*/lib/*.jar</includes>
-                  <excludes>*/lib/lz4-java-*,*/lib/snappy-java-*,*/lib/zstd-jni-*</excludes>
+                  <excludes>*/lib/jna-*,*/lib/lz4-java-*,*/lib/snappy-java-*,*/lib/zstd-jni-*</excludes>
                   <mapper><type>perm</type><strip>1</strip><prefix>/usr/share/berth</prefix><filemode>644</filemode></mapper>
                 </data>
                 <data>

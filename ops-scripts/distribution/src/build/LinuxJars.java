@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  */
 public final class LinuxJars {
     private static final Pattern FOREIGN =
-            Pattern.compile("(?i)/(aix|android-\\w+|darwin|freebsd|mac|sunos|win|windows)(/|$)");
+            Pattern.compile(
+                    "(?i)/((aix|darwin|\\w+bsd|sunos)(-[\\w-]+)?|(android|win32)-[\\w-]+|mac|win|windows)(/|$)");
 
     public static void main(final String[] args) throws IOException {
         final Path target = Files.createDirectories(Path.of(args[0]));

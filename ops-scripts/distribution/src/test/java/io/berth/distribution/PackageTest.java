@@ -101,7 +101,10 @@ class PackageTest {
                 entries(
                         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                                 .map(File::new)
-                                .filter(jar -> jar.getName().matches("(lz4|snappy|zstd|rocksdb).*"))
+                                .filter(
+                                        jar ->
+                                                jar.getName()
+                                                        .matches("(jna|lz4|snappy|zstd|rocksdb).*"))
                                 .toArray(File[]::new));
         assertTrue(expected.removeIf(PackageTest::isForeignLibrary));
 
