@@ -70,7 +70,7 @@
         <directory>${project.basedir}/../..</directory>
         <targetPath>io/berth/front/page/manual/repository</targetPath>
         <includes>
-          <include>README.md</include><include>CONTRIBUTING.md</include><include>client/README.md</include>
+          <include>README.md</include><include>CHANGELOG.md</include><include>CONTRIBUTING.md</include><include>client/README.md</include>
           <include>sbe-schemas/README.md</include><include>services/worker/README.md</include>
           <include>examples/**/*.md</include><include>examples/**/*.yaml</include><include>examples/**/*.py</include>
           <include>examples/**/*.mjs</include><include>examples/**/*.java</include><include>examples/shell/bootstrap</include>

@@ -234,7 +234,7 @@ async function readsTheManual() {
   await see("h1", "Web console");
   await canReadIt("manual");
 
-  await follow("Contents", "Examples", "shop");
+  await follow("Contents", "the Lambda platform", "examples", "shop");
   await see("pre", "AWS::Serverless::Function");
   await follow("Contents", "Overview and quick start");
   await page.waitForFunction(() => document.querySelector("[src*=diagrams]")?.naturalWidth > 0);
