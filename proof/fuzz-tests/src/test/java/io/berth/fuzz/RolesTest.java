@@ -44,10 +44,11 @@ class RolesTest {
         assertPass(
                 OF_CALLERS
                         + " CreateFunction DeleteFunction SetBookings SetPerSandbox CancelInvocation"
-                        + " ChangeFunction DeployFunction SetTenantDocument Handover",
+                        + " ChangeFunction DeployFunction SetTenantDocument Handover DescribeCellEpoch",
                 AccessTarget.OWNER,
                 "t");
-        assertPass(OF_ANY_TENANT + " CancelInvocation", AccessTarget.OWNER, "other");
+        assertPass(
+                OF_ANY_TENANT + " CancelInvocation DescribeCellEpoch", AccessTarget.OWNER, "other");
     }
 
     @Test
