@@ -2,7 +2,9 @@ package io.berth.node;
 
 import io.berth.node.group.NodeLauncher;
 import io.berth.node.member.NodeConfiguration;
+import io.berth.node.member.NodeStartException;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /** A balancer node. See {@link NodeLauncher} for the exit codes. */
@@ -23,6 +25,17 @@ public final class BerthNode {
                 out,
                 err,
                 "berth node",
-                (file, log) -> new PlacementMember(NodeConfiguration.load(file, log), customiser));
+                (file, log) -> new PlacementMember(load(file, log), customiser));
+    }
+
+    /** Commands read the same settings without this check, because they help to encrypt a node. */
+    private static NodeConfiguration load(final Path file, final Consumer<String> log) {
+        final NodeConfiguration configuration = NodeConfiguration.load(file, log);
+        if (configuration.lacksChoiceOfLinks()) {
+            throw NodeStartException.badConfiguration(
+                    "calls and the Raft log would cross the network in clear text: turn on links as docs/operate/encryption.md describes, or allow that on a private network with berth.links=off in "
+                            + file);
+        }
+        return configuration;
     }
 }

@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
  * @param firstOperator the first key of a new cluster, or null to start without requiring keys.
  * @param sources additional source hosts from which other nodes may send.
  * @param masterKey the file of the cluster's master key, which need not exist.
+ * @param namesLinks whether the settings say if links are used, instead of leaving it open.
  * @param certificateLife how long the certificates that this process issues are valid.
  */
 public record AccessSettings(
@@ -29,6 +30,7 @@ public record AccessSettings(
         List<String> sources,
         Path masterKey,
         TlsSettings tls,
+        boolean namesLinks,
         Duration certificateLife) {
     private static final int MAX_PORT = 65_535;
     private static final String OPERATOR = "berth.keys.operator";
@@ -54,6 +56,7 @@ public record AccessSettings(
                     sources,
                     properties.pathOrSibling(MasterKeyFile.KEY, MasterKeyFile.NAME),
                     TlsSettings.read(properties),
+                    properties.text(LinkSettings.KEY) != null,
                     Duration.ofNanos(
                             properties.durationNs(
                                     "berth.tls.lifetime",

@@ -9,12 +9,14 @@ import io.berth.config.ResponsePorts;
 import io.berth.control.ControlChannel;
 import io.berth.metrics.MetricsSettings;
 import io.berth.placement.state.ClusterSettings;
+import io.berth.tls.ClusterTls;
 import io.berth.transport.DriverDirectory;
 import io.berth.wire.Identity;
 import io.berth.wire.KeyFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -218,6 +220,13 @@ public record NodeConfiguration(
             return SHORTEST_SESSION_TIMEOUT_NS;
         }
         return timeoutNs;
+    }
+
+    /** Returns whether this node's traffic would cross a network in clear text, unasked. */
+    public boolean lacksChoiceOfLinks() {
+        return !access.namesLinks()
+                && !Arrays.stream(self().endpoints())
+                        .allMatch(endpoint -> ClusterTls.isLoopback(endpoint[1]));
     }
 
     /** Returns the members at their current addresses, which change when a host is replaced. */

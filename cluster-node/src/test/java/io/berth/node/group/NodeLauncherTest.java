@@ -101,9 +101,18 @@ class NodeLauncherTest {
     }
 
     @Test
+    void shouldNotSendClearTextOverANetworkUnasked() throws Exception {
+        properties.setProperty(
+                "berth.cluster.members", cell.members.replace(TestCluster.HOST, "192.0.2.1"));
+        assertEquals(NodeStartException.EXIT_CONFIGURATION, runConfigured());
+        assertOneLine("allow that on a private network with berth.links=off");
+    }
+
+    @Test
     void shouldSayThatAnAddressIsNotOfThisMachine() throws Exception {
         properties.setProperty(
                 "berth.cluster.members", cell.members.replace(TestCluster.HOST, "192.0.2.1"));
+        properties.setProperty("berth.links", "off");
         assertEquals(NodeStartException.EXIT_ENVIRONMENT, runConfigured());
         assertOneLine("is not an address of this machine");
     }

@@ -181,7 +181,8 @@ public final class ClusterTls {
                         + VARIABLE;
     }
 
-    private static boolean isLoopback(final String address) {
+    /** Returns whether this {@code host:port} is on loopback, without resolving a name. */
+    public static boolean isLoopback(final String address) {
         return LOOPBACK.matcher(address).matches();
     }
 

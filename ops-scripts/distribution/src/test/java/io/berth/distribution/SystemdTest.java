@@ -91,6 +91,7 @@ class SystemdTest {
         final String processes = guest.run("property MainPID");
         assertFinds(guest.run("install_package new"), "worker now belongs to the user berth");
         assertEquals(processes, guest.run("property MainPID"));
+        guest.run("echo berth.links=off >>/etc/berth/node.properties");
 
         assertEquals(ALL, guest.run("systemctl restart berth.target; await_ready; running"));
         assertEquals("", guest.run("ps -o pid= " + processes + " || true"));

@@ -113,6 +113,9 @@ public final class NodeCommand {
                     null);
             final String served =
                     httpAddress(settings, formerHttpAddress(settings, place), self.plus(1));
+            if (allowsClearText && !settings.has(LinkSettings.KEY)) {
+                settings.set(LinkSettings.KEY, "off", null);
+            }
             checkChanges(settings);
             write(settings, draft -> check(NodeConfiguration.load(draft), settings, self));
             final Path data = NodeConfiguration.load(file()).nodeDir();
@@ -129,18 +132,15 @@ public final class NodeCommand {
 
         private void check(
                 final NodeConfiguration node, final HostSettings settings, final HostAddress self) {
-            if (allowsClearText
-                    || self.isLoopback()
-                    || settings.stored(MEMBERS) != null
-                    || settings.stored(LinkSettings.KEY) != null) {
-                return;
-            }
             Checks.check(
-                    node.access().tls().links().isRequired(),
+                    !node.lacksChoiceOfLinks(),
                     "this node would send calls and its Raft log in clear text: copy the cluster's master.key and ca.crt to %s, run 'berth node master-key --config %s' for a new cluster, or add --allow-clear-text"
                             .formatted(file().getParent(), quoted(file())));
             Checks.check(
-                    Files.exists(node.access().masterKey()),
+                    allowsClearText
+                            || self.isLoopback()
+                            || settings.stored(LinkSettings.KEY) != null
+                            || Files.exists(node.access().masterKey()),
                     "a node needs the cluster's master key: copy it from another node's host to "
                             + node.access().masterKey());
         }

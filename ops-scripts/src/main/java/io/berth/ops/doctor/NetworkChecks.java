@@ -37,6 +37,12 @@ final class NetworkChecks {
         if (!wanted.configured()) {
             return Finding.ok("checked only with --config");
         }
+        if (wanted.needs().configuration().lacksChoiceOfLinks()) {
+            return Finding.fail(
+                    "not set, so the node does not start",
+                    "a choice between encryption and clear text",
+                    "berth.links=off on a private network, or links as docs/operate/encryption.md describes");
+        }
         final LinkSettings links = wanted.needs().links();
         return wanted.lowLatency() && links.isOn()
                 ? Finding.fail(

@@ -47,6 +47,11 @@ public final class HostSettings {
         return isNew() ? null : stored.text(key);
     }
 
+    /** Returns whether the key will have a value once the file is written. */
+    public boolean has(final String key) {
+        return news.containsKey(key) || stored(key) != null;
+    }
+
     /** Sets the key to the first non-null of the given, stored and default value. Returns it. */
     public String set(final String key, final Object given, final Object otherwise) {
         final Object value = given != null ? given : stored(key) != null ? stored(key) : otherwise;

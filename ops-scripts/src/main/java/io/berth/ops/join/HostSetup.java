@@ -206,8 +206,7 @@ final class HostSetup {
     private void chooseTransport() throws IOException {
         for (final HostService service : services) {
             final HostSettings settings = new HostSettings(service.file());
-            if ((isModeNew || !before.get(service).containsKey(TlsSettings.KEY))
-                    && (links.isOn() || settings.stored(LinkSettings.KEY) != null)) {
+            if (isModeNew || !before.get(service).containsKey(TlsSettings.KEY)) {
                 settings.set(LinkSettings.KEY, links.modeName(), null);
                 if (service.role == HostRole.NODE && !links.except().equals(AddressList.EMPTY)) {
                     settings.set(LinkSettings.EXCEPT, null, links.except());

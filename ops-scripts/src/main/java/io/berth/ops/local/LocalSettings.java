@@ -3,6 +3,7 @@ package io.berth.ops.local;
 import io.berth.config.ProcessProperties;
 import io.berth.config.RelaySetting;
 import io.berth.metrics.HttpAddress;
+import io.berth.tls.LinkSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -172,6 +173,10 @@ public final class LocalSettings {
         final Map<String, String> settings = new LinkedHashMap<>();
         settings.put(PROFILE, context.profile());
         settings.put(FAILOVER_PROFILE, context.failoverProfile());
+        if (!description.nodeHosts().get(node).equals(ProcessPlaces.LOOPBACK.host("node"))) {
+            // A drill's network namespaces are on this machine too.
+            settings.put(LinkSettings.KEY, "off");
+        }
         serveHttp(settings, description.nodePorts().get(node).get(1));
         return settings;
     }

@@ -163,6 +163,18 @@ class SetUpCommandTest {
     }
 
     @Test
+    void shouldRecordTheChoiceOfClearTextAlsoInAnExistingFile() throws IOException {
+        final String init = "node init --open --id 0 --nodes " + NODES;
+        run(0, init + " --allow-clear-text");
+        Files.writeString(file(), Files.readString(file()).replace("berth.links=off", ""));
+        assertTrue(run(2, init).contains("or add --allow-clear-text"));
+
+        run(0, init + " --allow-clear-text");
+
+        assertEquals("off", new HostSettings(file()).stored("berth.links"));
+    }
+
+    @Test
     void shouldMoveOnlyTheMemberWhoseNodeHasMoved() throws IOException {
         run(0, "node init --open --allow-clear-text --id 0 --nodes " + NODES);
         final Path member = MemberSettings.fileFor(file());
