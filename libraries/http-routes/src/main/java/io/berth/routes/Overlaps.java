@@ -5,17 +5,39 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * Finds requests that an HTTP API takes from a protected greedy route and gives to a public one,
- * although a REST API would not. That is API Gateway's rule, but it is easy to overlook. The two
- * routes call different functions, or {@link RouteTree} would keep the protection.
- */
+/** Finds the routes of a site that overlap in a way that is easy to overlook. */
 public final class Overlaps {
     private Overlaps() {}
 
-    /** Returns a warning about the first such request, if the site has one. */
+    /** Returns a warning about the first such overlap, if the site has one. */
     public static Optional<String> warningAbout(final Site site) {
-        final RouteTree actual = new RouteTree(site);
+        final RouteTree tree = new RouteTree(site);
+        return aboutPublicRoute(site, tree).or(() -> aboutClosedRoute(site, tree));
+    }
+
+    /** A protected catch-all route matches whatever follows another route's prefix. */
+    private static Optional<String> aboutClosedRoute(final Site site, final RouteTree tree) {
+        for (final HttpRoute route : site.routes()) {
+            for (final String method : HttpRoute.METHODS) {
+                if (route.path().contains("{proxy")
+                        && selects(tree, method, route.path(), route)
+                        && tree.isProtectedWithoutPrefix(
+                                method, new RequestPath(route.path()), route)) {
+                    return Optional.of(
+                            "warning: %s is closed in site %s, because a router that takes the parameter 'proxy' for the whole path would serve a route with another authorizer; give the parameter another name, such as {path+}"
+                                    .formatted(route.key(), site.name()));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * An HTTP API takes some requests from a protected greedy route and gives them to a public one,
+     * as API Gateway does. The two routes call different functions, or {@link RouteTree} would keep
+     * the protection.
+     */
+    private static Optional<String> aboutPublicRoute(final Site site, final RouteTree actual) {
         final RouteTree asRest = new RouteTree(site.withApi(ApiKind.REST));
         final List<HttpRoute> guarded =
                 site.routes().stream()

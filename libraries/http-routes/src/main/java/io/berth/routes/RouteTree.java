@@ -116,15 +116,9 @@ public final class RouteTree {
                 && site.routes().stream().anyMatch(other -> isOpenedBy(other, route));
     }
 
-    /**
-     * A route that starts with a parameter does not count: it matches the rest of nearly any path,
-     * so it would close the other route for the routers that keep the prefix too.
-     */
     private static boolean isOpenedBy(final HttpRoute guarded, final HttpRoute route) {
         return !guarded.isPublic()
                 && !guarded.authorizer().equals(route.authorizer())
-                && !guarded.path().startsWith("/{")
-                && !guarded.path().equals(HttpRoute.DEFAULT)
                 && guarded.sharesFunctionWith(route);
     }
 

@@ -1,6 +1,7 @@
 package io.berth.front.host;
 
 import static io.berth.front.host.ServedHosts.protectedRoute;
+import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -13,12 +14,14 @@ import io.berth.routes.ApiKind;
 import io.berth.routes.Authorizer;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.IdentitySource;
+import io.berth.routes.Overlaps;
 import io.berth.routes.PayloadFormat;
 import io.berth.routes.Site;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
@@ -418,7 +421,6 @@ class AuthorizersTest implements HeaderAuthenticator {
         final List<HttpRoute> routes =
                 List.of(
                         protectedRoute("GET", "/admin", PayloadFormat.V1, Authorizer.IAM),
-                        protectedRoute("ANY", "/{proxy+}", PayloadFormat.V1, Authorizer.IAM),
                         new HttpRoute("ANY", "/docs/{proxy+}", "f", PayloadFormat.V1),
                         new HttpRoute("ANY", "/one/{proxy}/a", "f", PayloadFormat.V1),
                         new HttpRoute("ANY", "/renamed/{path+}", "f", PayloadFormat.V1),
@@ -426,5 +428,24 @@ class AuthorizersTest implements HeaderAuthenticator {
                         new HttpRoute("ANY", "/other/{proxy+}", "g", PayloadFormat.V1));
         front.put("shop", Site.empty("web").withApi(ApiKind.REST).withRoutes(routes));
         assertEquals(status, statusOf(line, "Accept: */*"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/{proxy+}", "/{id}", "$default"})
+    void shouldKeepAProtectedCatchAllRouteFromARouterThatDropsThePrefix(final String catchAll)
+            throws IOException {
+        final List<HttpRoute> routes =
+                List.of(
+                        protectedRoute("ANY", catchAll, PayloadFormat.V1, Authorizer.IAM),
+                        new HttpRoute("ANY", "/renamed/{path+}", "f", PayloadFormat.V1),
+                        new HttpRoute("ANY", "/docs/{proxy+}", "f", PayloadFormat.V1));
+        final Site site = Site.empty("web").withApi(ApiKind.HTTP).withRoutes(routes);
+        front.put("shop", site);
+
+        assertEquals(400, statusOf("GET /docs/secret", "Accept: */*"));
+        assertEquals(200, statusOf("GET /renamed/secret", "Accept: */*"));
+        assertHas(Overlaps.warningAbout(site).orElseThrow(), "ANY /docs/{proxy+} is closed");
+        assertEquals(
+                Optional.empty(), Overlaps.warningAbout(site.withRoutes(routes.subList(0, 2))));
     }
 }
