@@ -24,6 +24,7 @@ public record StoredUrl(StoredFunction function) {
     private static final String URL = "Url";
     private static final String ID = "Id";
     private static final String HAS_HOST = "HasHost";
+    private static final String CHOSE_HOST = "ChoseHost";
     private static final String NEEDS_PERMISSION = "NeedsPermission";
     private static final Set<String> ANONYMOUS =
             Set.of("lambda:FunctionUrlAuthType=NONE", "lambda:InvokedViaFunctionUrl=true");
@@ -41,7 +42,7 @@ public record StoredUrl(StoredFunction function) {
     public ObjectNode fields() {
         return function.note(URL)
                 .<ObjectNode>deepCopy()
-                .remove(List.of(ID, HAS_HOST, NEEDS_PERMISSION));
+                .remove(List.of(ID, HAS_HOST, CHOSE_HOST, NEEDS_PERMISSION));
     }
 
     public String id() {
@@ -94,9 +95,17 @@ public record StoredUrl(StoredFunction function) {
         return Cors.of(function.note(URL).path(CORS));
     }
 
-    /** Returns whether its owner has published it at a host that is just the function's name. */
+    /** Returns whether it is published at a host that is just the function's name. */
     public boolean hasNamedHost() {
-        return function.note(URL).path(HAS_HOST).asBoolean();
+        return function.note(URL).path(HAS_HOST).asBoolean() && !hasLostNamedHost();
+    }
+
+    /** Returns whether a public URL was stored with that host although its owner never chose it. */
+    public boolean hasLostNamedHost() {
+        final JsonNode url = function.note(URL);
+        return url.path(HAS_HOST).asBoolean()
+                && !url.path(CHOSE_HOST).asBoolean()
+                && asksForNoKey();
     }
 
     /** Returns whether nothing but its random ID protects the URL. */
@@ -147,7 +156,7 @@ public record StoredUrl(StoredFunction function) {
     }
 
     public void setNamedHost(final boolean hasHost) {
-        edit().put(HAS_HOST, hasHost);
+        edit().put(HAS_HOST, hasHost).put(CHOSE_HOST, hasHost);
     }
 
     public void delete() {

@@ -56,10 +56,21 @@ class StoredUrlTest {
     }
 
     @Test
-    void shouldKeepAUrlOfRelease5OpenAtItsHost() {
+    void shouldCloseTheGuessableHostOfAStoredUrlUntilItsOwnerChoosesIt() {
         final StoredUrl url = urlWith("'Url':{'AuthType':'NONE','Id':'1','HasHost':true}");
-        assertEquals(
-                List.of(true, false, "hook"), List.of(url.isPublic(), url.isSecret(), url.label()));
+        assertTrue(url.isPublic() && url.isSecret() && url.hasLostNamedHost());
+
+        url.setNamedHost(true);
+        assertEquals(List.of(false, "hook"), List.of(url.isSecret(), url.label()));
+    }
+
+    @Test
+    void shouldKeepTheHostOfAStoredUrlWhileItNeedsAKey() {
+        final StoredUrl url = urlWith("'Url':{'AuthType':'AWS_IAM','Id':'1','HasHost':true}");
+        assertEquals("hook", url.label());
+
+        url.setPublic(true);
+        assertTrue(url.isSecret());
     }
 
     @Test

@@ -25,6 +25,13 @@ final class UrlChanges {
             final StoredUrl now = live == null ? null : live.as(url.alias()).url();
             final Step step = () -> edit(url.alias(), stored -> replace(stored, url));
             if (now == null || !now.exists()) {
+                if (url.id() == null && url.isPublic()) {
+                    plan.cluster.notices.accept(
+                            "this release refers to the URL of %s by a host that anyone can guess, which stays closed until you run 'berth functions url %s/%1$s --add-host'"
+                                    .formatted(
+                                            Release.qualified(spec.name(), url.alias()),
+                                            plan.cluster.nameOf(spec.name()).tenant()));
+                }
                 plan.create(
                         Plan.Phase.URLS, resourceOf(url.alias()), protection(url.isPublic()), step);
             } else {
@@ -87,9 +94,7 @@ final class UrlChanges {
 
     private static void replace(final StoredUrl stored, final FunctionSpec.Url url) {
         // The release's variables and outputs already have the URL's host.
-        if (!stored.exists() && url.id() == null) {
-            stored.setNamedHost(true);
-        } else if (!stored.exists()) {
+        if (!stored.exists() && url.id() != null) {
             stored.create(url.id());
         }
         stored.setPublic(url.isPublic())

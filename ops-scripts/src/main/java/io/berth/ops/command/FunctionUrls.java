@@ -84,7 +84,7 @@ final class FunctionUrls {
         StoredUrl url = catalog.read(name).url();
         if (!url.exists()
                 || isPublic != null && (isPublic != url.isPublic() || url.lacksPermission())
-                || hasNamedHost != null && hasNamedHost != url.hasNamedHost()) {
+                || hasNamedHost != null) {
             catalog.edit(name, function -> set(function.url(), isPublic, hasNamedHost));
             if (url.exists()) {
                 awaitFrontEnds();
@@ -101,6 +101,10 @@ final class FunctionUrls {
         output.tell("Redirects, cookies and web pages work at its own host: " + hostUrl);
         if (url.isPublic() && url.hasNamedHost()) {
             output.tell("Anyone can guess that host. --remove-host replaces it with a secret one.");
+        } else if (url.hasLostNamedHost()) {
+            output.tell(
+                    "Its former host %s is closed, because anyone could guess it. --add-host opens it again."
+                            .formatted(hosts.urlOf(connection, name.tenant(), url.namedLabel())));
         } else if (!url.hasNamedHost() && hostUrl.startsWith("https:")) {
             output.tell(
                     "Berth orders no ACME certificate for that host, because that would publish it. --add-host gives the URL one that anyone can guess.");

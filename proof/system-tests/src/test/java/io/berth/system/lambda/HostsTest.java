@@ -1,6 +1,7 @@
 package io.berth.system.lambda;
 
 import static io.berth.system.TestCluster.oneNode;
+import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -131,20 +132,24 @@ class HostsTest {
     }
 
     @Test
-    void shouldKeepAPublicUrlOfRelease2OffItsHostUntilItsOwnerAsks() throws IOException {
+    void shouldKeepAStoredPublicUrlOffItsGuessableHostUntilItsOwnerAsks() throws IOException {
         berth.ok(
                 "functions create old --runtime node --handler index.handler --code "
                         + RESOURCES.resolve("hosts"));
         final String id = "0".repeat(32);
         final String notes =
-                "{\"$LATEST\":{\"Url\":{\"AuthType\":\"NONE\",\"Id\":\"" + id + "\"}}}";
+                "{\"$LATEST\":{\"Url\":{\"AuthType\":\"NONE\",\"HasHost\":true,\"Id\":\""
+                        + id
+                        + "\"}}}";
         final String digest =
                 new CodeClient(cluster.ingress(), () -> null).put("default", notes.getBytes(UTF_8));
         try (AdminSession admin = AdminSession.connect(cluster.local().handle())) {
             final FunctionVersions stored = admin.versions("default", "old").withDocument(digest);
             admin.catalog(line -> {}).apply(stored, Change.NOTES);
         }
-        berth.ok("functions url old --auth none");
+        assertHas(
+                berth.expect(0, "functions url old --auth none").err(),
+                "--add-host opens it again");
         assertEquals("200", status(0, "127.0.0.1", "/url/default/old/" + id + "/"));
         assertEquals("404", status(0, "old.default.apps.test", "/"));
 
