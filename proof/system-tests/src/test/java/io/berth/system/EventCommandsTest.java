@@ -55,6 +55,7 @@ class EventCommandsTest {
         berth.ok("cluster backup --verify --to", backup);
         final String later = submit("--delay 2d");
         assertEquals(2, json("events cancel --function f").get("cancelled").asInt());
+        assertHas(berth.expect(2, "cluster restore --from", backup).err(), "stop the cluster");
         assertEquals(4, json("cluster stop").get("stoppedProcesses").asInt());
 
         assertHas(berth.ok("cluster restore --settle 0ms --from", backup), "it keeps its events");
