@@ -21,24 +21,24 @@
     <module>sbe-schemas</module>
     <module>libraries/media-driver</module>
     <module>libraries/control</module>
-    <module>libraries/isolation</module>
+    <module>lambda/isolation</module>
     <module>client</module>
     <module>libraries/code-store</module>
     <module>libraries/authority</module>
     <module>cluster-node</module>
     <module>libraries/function-api</module>
-    <module>libraries/event-client</module>
+    <module>lambda/event-client</module>
     <module>libraries/invoker</module>
     <module>libraries/http-routes</module>
-    <module>libraries/images</module>
+    <module>lambda/images</module>
     <module>libraries/catalog</module>
-    <module>libraries/templates</module>
-    <module>libraries/builds</module>
-    <module>libraries/deployments</module>
+    <module>lambda/templates</module>
+    <module>lambda/builds</module>
+    <module>lambda/deployments</module>
     <module>services/worker</module>
     <module>libraries/worker-library</module>
     <module>services/front-end</module>
-    <module>services/event-store</module>
+    <module>lambda/event-store</module>
     <module>services/registry</module>
     <module>services/relay</module>
     <module>proof/test-cluster</module>
