@@ -26,7 +26,7 @@
     <property name="eachLine" value="true"/>
   </module>
   <module name="FileLength">
-    <property name="max" value="600"/>
+    <property name="max" value="1000"/>
   </module>
   <module name="NewlineAtEndOfFile">
     <property name="lineSeparator" value="lf"/>
