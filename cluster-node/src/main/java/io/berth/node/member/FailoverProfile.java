@@ -2,7 +2,7 @@ package io.berth.node.member;
 
 /**
  * Presets for how quickly a dead leader is replaced, in milliseconds
- * (docs/internals/decisions/0013). A pause longer than the heartbeat timeout causes a needless
+ * (docs/internals/decisions/nodes.md). A pause longer than the heartbeat timeout causes a needless
  * election.
  */
 public enum FailoverProfile {
