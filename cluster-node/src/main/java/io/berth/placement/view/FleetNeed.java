@@ -2,7 +2,7 @@ package io.berth.placement.view;
 
 /**
  * How many workers of the fleet's mean size the demand needs, with headroom. The formula is in
- * docs/operate/autoscaling.md.
+ * docs/lambda/operate/autoscaling.md.
  *
  * @param forMemory the workers that hold the sandboxes, in thousandths.
  * @param forCpu the workers that run the calls and starts, in thousandths.

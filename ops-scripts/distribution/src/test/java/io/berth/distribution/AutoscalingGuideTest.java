@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the query and the commands of docs/operate/autoscaling.md, and {@code berth leave} in each
- * of its forms.
+ * Runs the query and the commands of docs/lambda/operate/autoscaling.md, and {@code berth leave} in
+ * each of its forms.
  */
 @Tag("long")
 @Timeout(600)
 class AutoscalingGuideTest {
-    private static final Path GUIDE = Path.of("../../docs/operate/autoscaling.md");
+    private static final Path GUIDE = Path.of("../../docs/lambda/operate/autoscaling.md");
     private static final String SETTINGS =
             "export BERTH_WARM_UP_CALLS=0 BERTH_FAILOVER_PROFILE=patient; ";
 

@@ -38,8 +38,8 @@ import software.amazon.awssdk.services.lambda.model.InvocationType;
 import software.amazon.awssdk.services.lambda.model.LambdaException;
 
 /**
- * Moves a busy tenant with the commands of {@code docs/operate/several-clusters.md}. Its functions
- * note each run in one file for both clusters.
+ * Moves a busy tenant with the commands of {@code docs/lambda/guides/move-a-tenant.md}. Its
+ * functions note each run in one file for both clusters.
  */
 @Tag("long")
 @Tag("concurrent")
@@ -177,14 +177,14 @@ class SeveralClustersGuideTest {
         repeat(() -> sendEvent(ofSource, 0));
         final Future<?> switched = threads.submit(this::switchCallers);
         try (Guide guide =
-                new Guide("docs/operate/several-clusters.md", directory.resolve("shop"))) {
+                new Guide("docs/lambda/guides/move-a-tenant.md", directory.resolve("shop"))) {
             // The front end of a local cluster serves only the tenant "default".
             guide.variable("XDG_CONFIG_HOME", directory.toString())
                     .replace(" shop ", " default ")
                     .replace("\"shop\"", "\"default\"")
                     .replace("--concurrency 500", "--concurrency " + LIMIT)
                     .replace(
-                            "### 3. Switch the callers",
+                            "## 3. Switch the callers",
                             "```sh\ntouch ../step-3; until [ -e ../step-4 ]; do sleep 0.1; done\n```")
                     .run(1);
         }

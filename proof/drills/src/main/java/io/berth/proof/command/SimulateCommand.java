@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
             "TRACE_DIR holds the invocations, durations and memory files of a trace in the Azure"
                     + " Functions 2019 format, as .csv or .csv.gz. Use '-' for the bundled sample:"
                     + " one day of 200 functions.",
-            "See docs/design/placement.md for the definitions of the figures."
+            "See docs/lambda/operate/placement.md for the definitions of the figures."
         })
 public final class SimulateCommand extends ReportingCommand implements ProofCommand {
     private static final double LEAST_SCALE = 0.001;

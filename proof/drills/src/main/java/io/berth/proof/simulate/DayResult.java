@@ -6,7 +6,7 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
- * The result of one simulation run. {@code docs/design/placement.md} defines the figures.
+ * The result of one simulation run. {@code docs/lambda/operate/placement.md} defines the figures.
  *
  * @param warmRate the fraction of placements that found an idle sandbox.
  * @param coldStarts placements that waited for a new sandbox.
