@@ -44,15 +44,24 @@ class BalancerGuidesTest {
     @Test
     void shouldPrintWhatThePageOnSoakTestsShows() throws Exception {
         Program.require("python3");
+        Files.copy(Guide.ROOT.resolve("examples/servers/model.py"), directory.resolve("model.py"));
         try (Guide guide = new Guide("docs/balancer/soak.md", directory)) {
-            guide.freePorts(9000).run(2);
+            guide.freePorts(8001, 8002, 9000).run(2);
         }
         assertEquals(
                 List.of("0.000,1.000", "1.000,1.000", "2.000,1.000", "3.000,1.000", "4.000,1.000"),
-                Files.readAllLines(directory.resolve("hello.hlog")).stream()
+                Files.readAllLines(directory.resolve("model.hlog")).stream()
                         .filter(line -> line.startsWith("Tag=total,"))
                         .map(line -> line.split(","))
                         .map(fields -> fields[1] + "," + fields[2])
                         .toList());
+    }
+
+    @Test
+    void shouldPrintWhatThePageOnSoakingAFunctionShows() throws Exception {
+        Program.require("python3");
+        try (Guide guide = new Guide("docs/lambda/guides/soak.md", directory)) {
+            guide.freePorts(9000).run(2);
+        }
     }
 }
