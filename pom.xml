@@ -36,6 +36,7 @@
     <module>lambda/builds</module>
     <module>lambda/deployments</module>
     <module>services/worker</module>
+    <module>lambda/runtimes</module>
     <module>libraries/worker-library</module>
     <module>services/front-end</module>
     <module>lambda/event-store</module>
@@ -144,6 +145,7 @@
       <dependency><groupId>io.berth</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>function-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>worker</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>runtimes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>front-end</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>event-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>http-routes</artifactId><version>${project.version}</version></dependency>

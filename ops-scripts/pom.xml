@@ -17,6 +17,7 @@
     <dependency><groupId>io.berth</groupId><artifactId>cluster-node</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>worker</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>runtimes</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>front-end</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>event-store</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>registry</artifactId></dependency>

@@ -12,16 +12,12 @@
 
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>function-api</artifactId></dependency>
-    <!-- The exclusions leave out what only a worker with sandboxes needs. ClassPathTest lists what remains. -->
+    <!-- The exclusions leave out what only a worker's own process needs. ClassPathTest lists what remains. -->
     <dependency>
       <groupId>io.berth</groupId><artifactId>worker</artifactId>
       <exclusions>
-        <exclusion><groupId>io.berth</groupId><artifactId>isolation</artifactId></exclusion>
-        <exclusion><groupId>io.berth</groupId><artifactId>code-store</artifactId></exclusion>
         <exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>io.prometheus</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>com.amazonaws</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
     <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>

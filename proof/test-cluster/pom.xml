@@ -24,8 +24,6 @@
       <groupId>io.berth</groupId><artifactId>worker</artifactId>
       <exclusions>
         <exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>com.amazonaws</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
     <!-- The extension's interfaces. A project brings its own JUnit, from version 5 on. -->

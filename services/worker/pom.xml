@@ -18,24 +18,14 @@
     <dependency><groupId>io.berth</groupId><artifactId>function-api</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>control</artifactId></dependency>
-    <dependency><groupId>io.berth</groupId><artifactId>event-client</artifactId></dependency>
     <!-- HTTP with many waiting connections on one thread, and with trailers. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
     <!-- TLS on the control port. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
-    <dependency><groupId>io.berth</groupId><artifactId>code-store</artifactId></dependency>
-    <dependency><groupId>io.berth</groupId><artifactId>isolation</artifactId></dependency>
-    <!-- Runs Java functions that were written for Lambda, in their sandboxes; the worker only copies its jars. -->
-    <dependency>
-      <groupId>com.amazonaws</groupId><artifactId>aws-lambda-java-runtime-interface-client</artifactId><version>2.10.1</version>
-      <exclusions><exclusion><groupId>software.amazon.awssdk</groupId><artifactId>annotations</artifactId></exclusion></exclusions>
-    </dependency>
-    <!-- The interfaces of the hooks that redirect a function's own SDK. The worker does not load them. -->
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sdk-core</artifactId><scope>provided</scope></dependency>
-    <dependency>
-      <groupId>com.amazonaws</groupId><artifactId>aws-java-sdk-core</artifactId><version>1.12.797</version><scope>provided</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
+    <!-- An event loop that can also wait for the media driver's sockets. -->
+    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-aarch_64</classifier></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>
   </dependencies>
@@ -43,9 +33,24 @@
   <build>
     <plugins>
       <plugin>
+        <!-- The tests of other kinds of sandboxes compile these fixtures too. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals><goal>add-test-source</goal></goals>
+            <configuration><sources><source>src/fixtures/java</source></sources></configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <archive><manifest><mainClass>io.berth.worker.BerthWorker</mainClass></manifest></archive>
+          <archive>
+            <manifest><mainClass>io.berth.worker.BerthWorker</mainClass></manifest>
+            <!-- With "java -jar", the worker finds the platform if it is installed. The JVM skips a missing jar. -->
+            <manifestEntries><Class-Path>runtimes-${project.version}.jar</Class-Path></manifestEntries>
+          </archive>
         </configuration>
       </plugin>
     </plugins>

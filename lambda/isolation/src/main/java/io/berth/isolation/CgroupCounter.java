@@ -1,5 +1,7 @@
 package io.berth.isolation;
 
+import io.berth.kernel.CpuCounter;
+import io.berth.kernel.KernelFiles;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.function.LongSupplier;

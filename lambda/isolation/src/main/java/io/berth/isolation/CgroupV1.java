@@ -1,5 +1,7 @@
 package io.berth.isolation;
 
+import io.berth.kernel.CpuCounter;
+import io.berth.kernel.KernelFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package io.berth.isolation;
 
+import io.berth.kernel.LauncherCpu;
+import io.berth.kernel.ProcFiles;
 import java.nio.file.Path;
 
 /** Collects the CPU time of a launcher's processes from their readings. Thread safe. */

@@ -1,5 +1,6 @@
 package io.berth.isolation;
 
+import io.berth.kernel.CpuTime;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import java.io.InputStream;

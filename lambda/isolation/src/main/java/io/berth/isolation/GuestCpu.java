@@ -1,5 +1,9 @@
 package io.berth.isolation;
 
+import io.berth.kernel.CpuAccount;
+import io.berth.kernel.CpuCounter;
+import io.berth.kernel.CpuTime;
+import io.berth.kernel.ProcFiles;
 import java.util.Optional;
 
 /** The CPU time of one guest. Every reading also goes into the launcher's ledger. Thread safe. */

@@ -1,5 +1,6 @@
 package io.berth.isolation;
 
+import io.berth.kernel.CpuCounter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.berth.isolation;
 
+import io.berth.kernel.KernelFiles;
 import java.nio.file.Path;
 
 /** Chooses the user ID under which a guest runs. */

@@ -1,9 +1,10 @@
 package io.berth.isolation;
 
+import io.berth.kernel.CgroupMounts;
+import io.berth.kernel.KernelFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -23,15 +24,6 @@ record HostCgroups(Path proc, String systemctl) {
     static final HostCgroups REAL = new HostCgroups(Path.of("/proc"), "systemctl");
     private static final Pattern UNIT_OF_USER = Pattern.compile(".*/user@(\\d+)\\.service/.+");
     private static final List<String> NEEDED = List.of("memory", "pids");
-    static final String UNIFIED = "";
-
-    /**
-     * @param root the cgroup that is visible at the mount point.
-     */
-    record Hierarchy(Path root, Path mountPoint, List<String> controllers) {}
-
-    /** The cgroup of this process in one hierarchy. */
-    record Place(Path directory, Path mountPoint, boolean isUnified) {}
 
     /**
      * @throws IOException if no cgroup is usable; the message gives the reason.
@@ -56,50 +48,8 @@ record HostCgroups(Path proc, String systemctl) {
                 / 2;
     }
 
-    List<Hierarchy> hierarchies() {
-        final List<Hierarchy> found = new ArrayList<>();
-        for (final String line :
-                KernelFiles.read(proc.resolve("self/mountinfo")).lines().toList()) {
-            final List<String> fields = List.of(line.split(" "));
-            final String type = fields.get(fields.indexOf("-") + 1);
-            if (type.startsWith("cgroup")) {
-                found.add(
-                        new Hierarchy(
-                                Path.of(fields.get(3).translateEscapes()),
-                                Path.of(fields.get(4).translateEscapes()),
-                                type.equals("cgroup2")
-                                        ? List.of(UNIFIED)
-                                        : List.of(fields.get(fields.size() - 1).split(","))));
-            }
-        }
-        return found;
-    }
-
     private Optional<Path> directoryOf(final String controller) {
-        return placeOf(controller).map(Place::directory);
-    }
-
-    Optional<Place> placeOf(final String controller) {
-        for (final String line : KernelFiles.read(proc.resolve("self/cgroup")).lines().toList()) {
-            final String[] fields = line.split(":", 3);
-            if (List.of(fields[1].split(",")).contains(controller)) {
-                final Path own = Path.of(fields[2]);
-                return hierarchies().stream()
-                        .filter(
-                                mount ->
-                                        mount.controllers.contains(controller)
-                                                && own.startsWith(mount.root))
-                        .map(
-                                mount ->
-                                        new Place(
-                                                mount.mountPoint.resolve(
-                                                        mount.root.relativize(own)),
-                                                mount.mountPoint,
-                                                controller.equals(UNIFIED)))
-                        .findFirst();
-            }
-        }
-        return Optional.empty();
+        return new CgroupMounts(proc).placeOf(controller).map(CgroupMounts.Place::directory);
     }
 
     private Cgroup version1() throws IOException {
@@ -117,7 +67,8 @@ record HostCgroups(Path proc, String systemctl) {
 
     private Cgroup version2() throws IOException {
         final Path own =
-                directoryOf(UNIFIED).orElseThrow(() -> new IOException("the host has no cgroups"));
+                directoryOf(CgroupMounts.UNIFIED)
+                        .orElseThrow(() -> new IOException("the host has no cgroups"));
         final boolean vacated = own.endsWith(CgroupV2.LEAF);
         final Path directory = vacated ? own.getParent() : own;
         if (!Files.isWritable(directory.resolve("cgroup.subtree_control"))
@@ -139,7 +90,9 @@ record HostCgroups(Path proc, String systemctl) {
      * unit's user their owner.
      */
     private boolean isDelegated(final Path directory) {
-        return hierarchies().stream().anyMatch(mount -> mount.mountPoint.equals(directory))
+        return new CgroupMounts(proc)
+                        .hierarchies().stream()
+                                .anyMatch(mount -> mount.mountPoint().equals(directory))
                 || isMarked(directory)
                 || isDelegatedByUsersSystemd(directory)
                 || !KernelFiles.isRoot(proc.resolve("self")) && holdsOnlyUs(directory);

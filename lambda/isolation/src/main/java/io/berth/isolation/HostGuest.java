@@ -1,5 +1,7 @@
 package io.berth.isolation;
 
+import io.berth.kernel.CpuTime;
+import io.berth.kernel.ProcFiles;
 import io.berth.programs.Subprocess;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;

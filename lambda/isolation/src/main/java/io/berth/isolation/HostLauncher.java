@@ -1,6 +1,7 @@
 package io.berth.isolation;
 
 import io.berth.config.LocalUsers;
+import io.berth.kernel.LauncherCpu;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;

@@ -1,5 +1,7 @@
 package io.berth.isolation;
 
+import io.berth.kernel.KernelFiles;
+import io.berth.kernel.ProcFiles;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.berth.isolation;
 
+import io.berth.kernel.LauncherCpu;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.berth.isolation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.kernel.KernelFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,6 +1,8 @@
 package io.berth.isolation;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.berth.kernel.CgroupMounts;
+import io.berth.kernel.ProcFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +36,8 @@ final class Runc implements Confinement {
                 directory.resolve("config.json").toFile(), configuration(spec, serial, directory));
         // Remount cgroups read-only, or rootless runc would move the guest out of its cgroup.
         final StringBuilder script = new StringBuilder();
-        for (final HostCgroups.Hierarchy hierarchy : HostCgroups.REAL.hierarchies()) {
+        for (final CgroupMounts.Hierarchy hierarchy :
+                new CgroupMounts(ProcFiles.PROC).hierarchies()) {
             script.append(
                     "mount -n -o remount,bind,ro " + Programs.quote(hierarchy.mountPoint()) + "\n");
         }

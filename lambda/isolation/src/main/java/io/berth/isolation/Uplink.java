@@ -1,6 +1,7 @@
 package io.berth.isolation;
 
 import io.berth.concurrent.BackgroundThread;
+import io.berth.kernel.ProcFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,5 +1,6 @@
 package io.berth.isolation;
 
+import io.berth.kernel.KernelFiles;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.nio.file.Files;

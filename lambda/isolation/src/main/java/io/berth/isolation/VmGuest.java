@@ -2,6 +2,7 @@ package io.berth.isolation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.kernel.CpuTime;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

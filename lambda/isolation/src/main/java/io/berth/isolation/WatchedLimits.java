@@ -1,5 +1,8 @@
 package io.berth.isolation;
 
+import io.berth.kernel.CpuCounter;
+import io.berth.kernel.KernelFiles;
+import io.berth.kernel.ProcFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,8 @@ package io.berth.isolation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.berth.kernel.CpuAccount;
+import io.berth.kernel.CpuTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

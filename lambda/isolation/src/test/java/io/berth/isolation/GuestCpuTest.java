@@ -5,6 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.berth.kernel.CgroupMounts;
+import io.berth.kernel.CpuAccount;
+import io.berth.kernel.CpuTime;
+import io.berth.kernel.KernelFiles;
+import io.berth.kernel.ProcFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,9 +114,9 @@ class GuestCpuTest {
     @Test
     void shouldCountACgroupOfVersion2OnTheRealKernel() throws IOException {
         final Path parent =
-                HostCgroups.REAL
-                        .placeOf(HostCgroups.UNIFIED)
-                        .map(HostCgroups.Place::directory)
+                new CgroupMounts(ProcFiles.PROC)
+                        .placeOf(CgroupMounts.UNIFIED)
+                        .map(CgroupMounts.Place::directory)
                         .orElse(null);
         assumeTrue(parent != null && Files.isWritable(parent), "no writable cgroup of version 2");
         final CgroupV2 cgroup =

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.isolation.GuestEnd.Cause;
+import io.berth.kernel.KernelFiles;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.lang.annotation.Retention;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.berth.kernel.KernelFiles;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.kernel.CpuTime;
+import io.berth.kernel.KernelFiles;
+import io.berth.kernel.ProcFiles;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.kernel.KernelFiles;
 import io.berth.programs.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;

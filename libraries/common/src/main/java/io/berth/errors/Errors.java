@@ -39,4 +39,10 @@ public final class Errors {
     public static Throwable causeOf(final Throwable failure) {
         return failure instanceof CompletionException ? failure.getCause() : failure;
     }
+
+    /** Returns the message for something that an installation of only the balancer cannot do. */
+    public static String needsPlatform(final String what) {
+        return what
+                + " needs the Lambda platform: install the package 'berth' instead of 'berth-balancer'";
+    }
 }

@@ -25,7 +25,7 @@ class ClassPathTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"io.netty.channel.Channel", "io.berth.isolation.CpuTime"})
+    @ValueSource(strings = {"io.netty.channel.Channel", "io.berth.isolation.Launcher"})
     void shouldHaveNeitherNettyNorTheIsolationTools(final String name) {
         assertThrows(ClassNotFoundException.class, () -> Class.forName(name));
     }

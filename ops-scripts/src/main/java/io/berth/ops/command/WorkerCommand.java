@@ -19,7 +19,6 @@ import io.berth.wire.Identity;
 import io.berth.wire.NodeProof;
 import io.berth.worker.WorkerContext;
 import io.berth.worker.load.HostMemory;
-import io.berth.worker.process.ProcessSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,13 +142,13 @@ public final class WorkerCommand {
          */
         private static Integer defaultMemoryMb(final HostSettings settings) {
             final HostMemory host = HostMemory.ofThisHost();
-            return settings.isNew() || host.totalMb() < ProcessSettings.DEFAULT_MEMORY_MB
+            return settings.isNew() || host.totalMb() < WorkerContext.DEFAULT_MEMORY_MB
                     ? host.offerMb()
                     : null;
         }
 
         private void printMemory() {
-            final int offeredMb = WorkerContext.load(file()).processes().memoryMb();
+            final int offeredMb = WorkerContext.load(file()).memoryMb();
             out.printf("memory for sandboxes: %s MB%n", offeredMb);
             HostMemory.ofThisHost()
                     .shortage(offeredMb)

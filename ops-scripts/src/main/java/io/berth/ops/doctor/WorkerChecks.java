@@ -13,6 +13,7 @@ import io.berth.tls.ClusterTls;
 import io.berth.tls.LinkSettings;
 import io.berth.worker.WorkerContext;
 import io.berth.worker.WorkerStartException;
+import io.berth.worker.lambda.LambdaWorker;
 import io.berth.worker.load.HostMemory;
 import io.berth.worker.process.ProcessSettings;
 import io.berth.worker.runtime.Interpreter;
@@ -35,11 +36,11 @@ public final class WorkerChecks {
     public static List<Finding> of(final Path config) {
         final WorkerContext worker = WorkerContext.load(config);
         return ServiceDoctor.examine(
-                config, worker.processes().directory(), () -> of(worker), List.of());
+                config, LambdaWorker.settingsOf(worker).directory(), () -> of(worker), List.of());
     }
 
     private static List<Finding> of(final WorkerContext worker) {
-        final ProcessSettings settings = worker.processes();
+        final ProcessSettings settings = LambdaWorker.settingsOf(worker);
         final List<Finding> findings = examine(settings);
         if (!settings.runtimes().offers().isEmpty()) {
             findings.add(writable(settings.directory(), Level.FAIL).of("sandbox files"));

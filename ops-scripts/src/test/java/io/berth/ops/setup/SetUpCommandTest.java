@@ -190,9 +190,7 @@ class SetUpCommandTest {
     void shouldOfferMemoryThatTheHostHasAndOnlyWarnAboutMore() {
         final String join = "worker join w --nodes 127.0.0.1";
         run(0, join);
-        assertEquals(
-                HostMemory.ofThisHost().offerMb(),
-                WorkerContext.load(file()).processes().memoryMb());
+        assertEquals(HostMemory.ofThisHost().offerMb(), WorkerContext.load(file()).memoryMb());
 
         assertTrue(run(0, join + " --update --memory 16777216").contains("this host has only"));
         assertTrue(run(0, join).contains("memory for sandboxes: 16777216 MB"));

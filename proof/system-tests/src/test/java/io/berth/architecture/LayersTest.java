@@ -87,7 +87,8 @@ class LayersTest {
             authority     BASE
             cluster-node  BASE code-store authority
             registry      BASE client code-store event-client http-routes catalog authority cluster-node
-            worker        BASE client code-store event-client function-api isolation
+            worker        BASE client function-api
+            runtimes      BASE client code-store event-client function-api isolation worker
             front-end     BASE client code-store event-client http-routes catalog invoker
             front-end     templates deployments images
             event-store   BASE client code-store event-client catalog invoker authority cluster-node
@@ -96,12 +97,12 @@ class LayersTest {
             worker-library BASE client function-api worker
             ops-scripts   BASE client code-store event-client http-routes catalog templates
             ops-scripts   images builds deployments isolation authority cluster-node worker front-end event-store registry
-            ops-scripts   relay
+            ops-scripts   relay runtimes
             history       worker
             benchmarks    PROOF
             simulation    PROOF worker history
             drills        PROOF code-store event-client http-routes catalog invoker function-api
-            drills authority worker front-end event-store ops-scripts history benchmarks simulation
+            drills authority worker runtimes front-end event-store ops-scripts history benchmarks simulation
             """;
 
     @Test

@@ -66,6 +66,7 @@ public final class BareWorker implements AutoCloseable {
                         ResponsePorts.EPHEMERAL,
                         null,
                         null,
+                        settings.memoryMb(),
                         null,
                         null,
                         WarmUpSettings.OFF,

@@ -2,7 +2,6 @@ package io.berth.worker;
 
 import io.berth.client.transport.ClusterLink;
 import io.berth.client.warmup.CallWarmUp;
-import io.berth.code.CodeClient;
 import io.berth.config.ConfigurationException;
 import io.berth.config.OldGeneration;
 import io.berth.config.OpenJars;
@@ -10,15 +9,9 @@ import io.berth.config.ProcessLog;
 import io.berth.config.SpawnHelper;
 import io.berth.control.AnyNode;
 import io.berth.control.CertificateRequest;
-import io.berth.control.CodeHint;
-import io.berth.control.ImageRequest;
 import io.berth.control.NodeListWatch;
-import io.berth.control.RuntimeInventory;
-import io.berth.control.SecretClient;
 import io.berth.control.SelfRestart;
 import io.berth.control.activity.ActivityQuery;
-import io.berth.events.EventClient;
-import io.berth.events.UsageClient;
 import io.berth.logs.LogNote;
 import io.berth.logs.LogQuery;
 import io.berth.logs.LogScan;
@@ -34,7 +27,6 @@ import io.berth.transport.EpollLoop;
 import io.berth.transport.SocketWaiter;
 import io.berth.transport.WaitingIdleStrategy;
 import io.berth.wire.KeyWatch;
-import io.berth.wire.MicroVms;
 import io.berth.wire.NodeProof;
 import io.berth.worker.control.ControlTls;
 import io.berth.worker.control.WorkerCertificate;
@@ -50,13 +42,8 @@ import io.berth.worker.load.LoadMeter;
 import io.berth.worker.logs.FunctionLogs;
 import io.berth.worker.logs.LogsRoute;
 import io.berth.worker.logs.NotesRoute;
-import io.berth.worker.process.ImageLoader;
-import io.berth.worker.process.Prefetcher;
-import io.berth.worker.process.ProcessSandboxes;
 import io.berth.worker.protocol.HaltReason;
 import io.berth.worker.repeat.AttemptLedger;
-import io.berth.worker.runtime.InventoryRoute;
-import io.berth.worker.runtime.LabelWatch;
 import io.berth.worker.sandbox.HandlerOutput;
 import io.berth.worker.sandbox.JarHandlers;
 import io.berth.worker.sandbox.SandboxHost;
@@ -64,10 +51,7 @@ import io.berth.worker.usage.Metering;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -166,10 +150,11 @@ public final class BerthWorker {
                 WorkerDriver driver = WorkerDriver.launch(context, log);
                 MetricsServer http = serveMetrics(context, monitor, log);
                 FunctionLogs logs = functionLogs(context, log);
-                ProcessSandboxes processes = processes(context, log);
+                WorkerPlatform.Running platform = startPlatform(context, log);
                 LoadMeter meter =
-                        LoadMeter.start(context.load(), processes, driver.waiter()::wake, log);
-                Metering metering = metering(context, log);
+                        LoadMeter.start(
+                                context.load(), platform.host(), driver.waiter()::wake, log);
+                Metering metering = new Metering(platform.usage());
                 Forwarder forwarder = new Forwarder(companion == null ? null : companion.loop());
                 KeyWatch ignored = KeyWatch.start(context.keys(), log)) {
             final WorkerAgent agent =
@@ -182,29 +167,28 @@ public final class BerthWorker {
                             history,
                             driver.cycle()::wake,
                             logs,
-                            processes,
+                            platform.processes(),
                             ClusterLink::new);
-            agent.loadHandlersFrom(new JarHandlers(context.codeDir(), processes::withCache));
+            agent.loadHandlersFrom(new JarHandlers(context.codeDir(), platform.storedJars()));
             agent.forwardBy(forwarder);
             agent.measureBy(meter);
             agent.countBy(metering.tallies());
             monitor.watch(metering);
             monitor.watch(agent.counters(), meter);
-            connect(context, agent, driver.cycle(), processes, log);
+            connect(context, agent, driver.cycle(), platform, log);
             final Thread hook =
                     new Thread(() -> onShutdown(context, agent), "berth-worker-shutdown");
             Runtime.getRuntime().addShutdownHook(hook);
             try (ControlTls tls = tls(context, agent, driver, log);
                     WorkerControl control =
-                            control(context, agent, logs, processes, metering, tls, log);
-                    LabelWatch ignoredLabels = watchLabels(context, agent, log);
+                            control(context, agent, logs, platform, metering, tls, log);
                     CallWarmUp warmUp =
                             CallWarmUp.start(
                                     context.warmUp(),
-                                    () -> new WorkerCallPath(companion != null),
+                                    () -> new WorkerCallPath(context.platform(), companion != null),
                                     agent.counters()::begun,
                                     log)) {
-                finishStart(processes, warmUp);
+                finishStart(platform, agent, warmUp);
                 exitCode =
                         work(
                                 driver.cycle(),
@@ -227,11 +211,11 @@ public final class BerthWorker {
             final WorkerContext context,
             final WorkerAgent agent,
             final DutyCycle cycle,
-            final ProcessSandboxes processes,
+            final WorkerPlatform.Running platform,
             final ProcessLog log) {
         if (!context.spins()) {
             (companion == null
-                            ? processes.eventLoop()
+                            ? platform.eventLoop()
                             : CompletableFuture.completedStage(companion.loop()))
                     .thenAccept(loop -> EpollLoop.offer(cycle, loop));
         }
@@ -247,8 +231,12 @@ public final class BerthWorker {
         }
     }
 
-    private void finishStart(final ProcessSandboxes processes, final CallWarmUp warmUp) {
-        processes.awaitTestSandbox();
+    private void finishStart(
+            final WorkerPlatform.Running platform,
+            final WorkerAgent agent,
+            final CallWarmUp warmUp) {
+        platform.watchLabels(agent::relabel);
+        platform.awaitHostCheck();
         warmUp.ready().join();
         if (companion != null) {
             companion.onStarted();
@@ -297,20 +285,16 @@ public final class BerthWorker {
             final WorkerContext context,
             final WorkerAgent agent,
             final FunctionLogs logs,
-            final ProcessSandboxes processes,
+            final WorkerPlatform.Running platform,
             final Metering metering,
             final ControlTls tls,
             final ProcessLog log) {
-        final Map<String, WorkerRoute> routes = new HashMap<>();
+        final Map<String, WorkerRoute> routes = new HashMap<>(platform.routes());
         final LogsRoute logsRoute = new LogsRoute(logs, context.settings().name());
         routes.put(LogQuery.PATH, logsRoute);
         routes.put(LogScan.PATH, logsRoute::answerScan);
         routes.put(LogNote.PATH, new NotesRoute(logs));
-        routes.put(CodeHint.PATH, new Prefetcher(processes, context.processes()));
-        routes.put(ImageRequest.PATH, new ImageLoader(processes::prepare));
         routes.put(ActivityQuery.PATH, metering::answer);
-        routes.put(RuntimeInventory.PATH, new InventoryRoute(context.processes().runtimes()));
-        routes.put(SecretClient.ANNOUNCE, processes.secrets());
         routes.put(SelfRestart.PATH, restart::answer);
         final AttemptLedger attempts = new AttemptLedger(System::nanoTime);
         agent.protocol().admitBy(attempts);
@@ -363,41 +347,10 @@ public final class BerthWorker {
         return tls;
     }
 
-    private static LabelWatch watchLabels(
-            final WorkerContext context, final WorkerAgent agent, final ProcessLog log) {
-        return new LabelWatch(
-                context.processes().runtimes(),
-                context.settings().labels(),
-                context.settings().labelsWithRuntimes(),
-                lists -> {
-                    log.accept(
-                            "the runtimes have changed: "
-                                    + lists.stream().findFirst().orElse("none"));
-                    agent.relabel(lists);
-                });
-    }
-
-    private static Metering metering(final WorkerContext context, final ProcessLog log) {
-        final String name = context.settings().name();
-        final UsageClient store =
-                new EventClient(context.ingressEndpoints(), context::identity, Duration.ZERO)
-                        .usage();
-        return new Metering(
-                name,
-                context.functionLogDir()
-                        .resolveSibling(
-                                "usage-"
-                                        + URLEncoder.encode(name, StandardCharsets.UTF_8)
-                                        + ".cbor"),
-                store::report,
-                log);
-    }
-
     private static NodeListWatch watchNodes(final WorkerContext context, final ProcessLog log) {
-        final String name = URLEncoder.encode(context.settings().name(), StandardCharsets.UTF_8);
         return NodeListWatch.start(
                 context.ingressEndpoints(),
-                context.functionLogDir().resolveSibling("nodes-" + name),
+                WorkerContext.ownFile(context.functionLogDir(), "nodes", context.settings().name()),
                 log);
     }
 
@@ -469,24 +422,11 @@ public final class BerthWorker {
         Runtime.getRuntime().halt(UNEXPECTED);
     }
 
-    private ProcessSandboxes processes(final WorkerContext context, final ProcessLog log) {
+    private WorkerPlatform.Running startPlatform(
+            final WorkerContext context, final ProcessLog log) {
         HostMemory.ofThisHost()
-                .shortage(context.processes().memoryMb())
+                .shortage(context.memoryMb())
                 .ifPresent(line -> log.accept("warning: " + line));
-        if (context.settings().guestOverheadMb() > 0) {
-            // A cluster at a lower level cannot read this worker's Hello, and so gives no reason.
-            log.accept(
-                    "functions run in micro-VMs, so the cluster must be at feature level "
-                            + MicroVms.LEVEL
-                            + " or higher");
-        }
-        final String ingress = context.ingressEndpoints();
-        return new ProcessSandboxes(
-                        context.processes(),
-                        () -> new CodeClient(ingress, context::identity),
-                        new SecretClient(new AnyNode(ingress, context::identity)),
-                        log,
-                        companion == null ? null : companion.loop())
-                .guardEventStoreOf(new AnyNode(ingress, context::identity));
+        return context.platform().start(context, companion == null ? null : companion.loop(), log);
     }
 }

@@ -6,17 +6,20 @@ import io.berth.client.transport.LocalWorker;
 import io.berth.client.warmup.CallWarmUp;
 import io.berth.client.warmup.StandInLink;
 import io.berth.concurrent.BackgroundThread;
+import io.berth.schemas.protocol.SandboxKind;
 import io.berth.transport.DutyCycle;
 import io.berth.transport.EpollLoop;
+import io.berth.transport.EventLoops;
 import io.berth.wire.KeyFile;
 import io.berth.worker.history.History;
 import io.berth.worker.logs.FunctionLogs;
-import io.berth.worker.process.ThreadSandboxes;
 import io.berth.worker.protocol.WorkerSettings;
 import io.berth.worker.repeat.AttemptLedger;
+import io.berth.worker.sandbox.ActiveSandbox;
 import io.berth.worker.usage.Tallies;
 import io.berth.worker.warmup.BookedCaller;
 import io.berth.worker.warmup.StartingBalancer;
+import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +35,7 @@ final class WorkerCallPath implements CallWarmUp.CallPath, DutyCycle.Duty {
     private final BackgroundThread thread =
             new BackgroundThread("berth-warm-up-worker", TIMEOUT_MS, this::run);
     private final ClientDriver driver;
-    private final ThreadSandboxes sandboxes;
+    private final EventLoop loop;
     private final DutyCycle cycle;
     private final IdleStrategy idle;
     private final BookedCaller caller;
@@ -41,12 +44,14 @@ final class WorkerCallPath implements CallWarmUp.CallPath, DutyCycle.Duty {
     /**
      * @param isShared whether a front end may share the process, and call in memory.
      */
-    WorkerCallPath(final boolean isShared) throws IOException {
+    WorkerCallPath(final WorkerPlatform platform, final boolean isShared) throws IOException {
         final KeyFile.Entry key = KeyFile.Entry.random(StartingBalancer.NAME, 1);
         final WorkerContext context = contextWith(key);
         final LinkChoice links = LinkChoice.forWarmUp(StandInLink.INGRESS, StartingBalancer.NAME);
         driver = ClientDriver.launchOnOneThread(StandInLink.INGRESS, links, error -> {});
-        sandboxes = new ThreadSandboxes();
+        loop = EventLoops.open(1, "berth-warm-up-api").next();
+        final ActiveSandbox.Starter sandboxes = platform.warmUpSandboxes(loop);
+        final SandboxKind kind = sandboxes == null ? SandboxKind.SYNTHETIC : SandboxKind.PROCESS;
         cycle = driver.newDutyCycle();
         idle = driver.newPeersStrategy(this::longestWaitNs);
         final LocalWorker local = new LocalWorker(Runnable::run);
@@ -64,20 +69,20 @@ final class WorkerCallPath implements CallWarmUp.CallPath, DutyCycle.Duty {
                             line -> {},
                             History.NONE,
                             cycle::wake,
-                            FunctionLogs.discarding(sandboxes.loop()),
+                            FunctionLogs.discarding(loop),
                             sandboxes,
-                            (link, handler) -> new StartingBalancer(handler, caller));
+                            (link, handler) -> new StartingBalancer(handler, caller, kind));
             if (driver.links() != null) {
                 agent.serve(driver.links(), links::standIn, cycle);
             }
         } catch (final IOException | RuntimeException problem) {
-            CloseHelper.quietCloseAll(sandboxes, driver);
+            CloseHelper.quietCloseAll(this::stopLoop, driver);
             throw problem;
         }
         agent.serve(local, cycle, () -> {});
         agent.countBy(Tallies.discarding());
         agent.protocol().admitBy(new AttemptLedger(System::nanoTime));
-        EpollLoop.offer(cycle, sandboxes.loop());
+        EpollLoop.offer(cycle, loop);
         thread.start();
     }
 
@@ -103,14 +108,18 @@ final class WorkerCallPath implements CallWarmUp.CallPath, DutyCycle.Duty {
         try {
             cycle.run(this);
         } finally {
-            CloseHelper.quietCloseAll(agent::stopListening, sandboxes, driver);
+            CloseHelper.quietCloseAll(agent::stopListening, this::stopLoop, driver);
         }
+    }
+
+    private void stopLoop() {
+        loop.parent().shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 
     @Override
     public int callFor(final long durationNs) throws Exception {
         final CompletableFuture<Integer> calls = caller.callFor(durationNs);
-        sandboxes.loop().execute(cycle::wake);
+        loop.execute(cycle::wake);
         return calls.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
     }
 

@@ -15,7 +15,6 @@ import io.berth.wire.Identity;
 import io.berth.wire.KeyFile;
 import io.berth.wire.LabelText;
 import io.berth.worker.load.LoadSettings;
-import io.berth.worker.process.ProcessSettings;
 import io.berth.worker.protocol.WorkerSettings;
 import io.berth.worker.transport.PayloadServer;
 import java.net.URLEncoder;
@@ -26,6 +25,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.function.Consumer;
 
 /**
@@ -43,6 +43,8 @@ import java.util.function.Consumer;
  * @param maxCallers the maximum number of callers connected at a time.
  * @param historyDir the directory for history files, one per process start, or null.
  * @param functionLogDir the directory for function output.
+ * @param memoryMb the memory for sandboxes, including what the platform withholds from the offer.
+ * @param platform what runs functions in processes.
  * @param load overrides for the CPU measurements.
  */
 public record WorkerContext(
@@ -61,10 +63,14 @@ public record WorkerContext(
         ResponsePorts responsePorts,
         Path historyDir,
         Path functionLogDir,
-        ProcessSettings processes,
+        int memoryMb,
+        WorkerPlatform platform,
         LoadSettings load,
         WarmUpSettings warmUp,
         TlsSettings tls) {
+    /** The memory for sandboxes if the settings name none. */
+    public static final int DEFAULT_MEMORY_MB = 4_096;
+
     private static final String PAIR = "berth.worker.key";
     private static final long US = 1_000L;
     private static final long SECOND = 1_000_000_000L;
@@ -106,22 +112,16 @@ public record WorkerContext(
         final String ingress = ingress(properties);
         final WorkerEndpoint endpoint = WorkerEndpoint.read(properties, ingress);
         final Path logDir = path(properties, "berth.worker.function.log.dir", Path.of("functions"));
-        final ProcessSettings processes =
-                ProcessSettings.read(
-                        properties,
-                        logDir.resolveSibling(
-                                "sandboxes-" + URLEncoder.encode(name, StandardCharsets.UTF_8)));
-        final WorkerSettings settings =
-                settings(properties, name, endpoint.told(), processes.memoryMb())
-                        .with(
-                                s ->
-                                        s.labelsWithRuntimes =
-                                                processes
-                                                        .runtimes()
-                                                        .labelsToTry(s.labels, properties::warn));
+        final WorkerPlatform platform =
+                ServiceLoader.load(
+                                WorkerPlatform.Provider.class, WorkerContext.class.getClassLoader())
+                        .findFirst()
+                        .orElse(BalancerOnly::read)
+                        .read(properties, name, logDir);
         final WorkerContext context =
                 new WorkerContext(
-                        MicroVmMemory.apply(settings, processes.isolation()),
+                        platform.offer(
+                                settings(properties, name, endpoint.told()), properties::warn),
                         endpoint,
                         ingress,
                         DriverDirectory.resolve(
@@ -142,7 +142,8 @@ public record WorkerContext(
                         ResponsePorts.read(properties),
                         history(properties),
                         logDir,
-                        processes,
+                        memoryMb(properties),
+                        platform,
                         LoadSettings.read(properties),
                         // A waiting worker serves nothing, which would prolong an outage.
                         WarmUpSettings.read(properties, Duration.ZERO),
@@ -161,8 +162,19 @@ public record WorkerContext(
     }
 
     /** Reads the worker's key pair from its file, or returns null if none is configured. */
-    Identity identity() {
+    public Identity identity() {
         return pairFile == null ? null : Identity.load(pairFile);
+    }
+
+    /** Returns the path {@code KIND-WORKER} next to the function logs, which workers may share. */
+    public static Path ownFile(final Path logDir, final String kind, final String workerName) {
+        return logDir.resolveSibling(
+                kind + '-' + URLEncoder.encode(workerName, StandardCharsets.UTF_8));
+    }
+
+    /** Reads the memory that the operator grants to sandboxes. */
+    public static int memoryMb(final ProcessProperties properties) {
+        return properties.number("berth.worker.memory.mb", DEFAULT_MEMORY_MB, 1, 1 << 24);
     }
 
     private void requireDriverApart(final ProcessProperties properties) {
@@ -170,7 +182,7 @@ public record WorkerContext(
         for (final String key :
                 List.of(
                         PAIR,
-                        ProcessSettings.DIRECTORY,
+                        "berth.worker.sandbox.dir",
                         "berth.keys.file",
                         "berth.worker.code.dir",
                         "berth.worker.function.log.dir",
@@ -188,16 +200,13 @@ public record WorkerContext(
     }
 
     private static WorkerSettings settings(
-            final ProcessProperties properties,
-            final String name,
-            final String endpoint,
-            final int memoryMb) {
+            final ProcessProperties properties, final String name, final String endpoint) {
         final WorkerSettings defaults =
                 WorkerSettings.defaults(
                         name,
                         endpoint,
                         properties.number("berth.worker.zone", 0, 0, 63),
-                        memoryMb,
+                        memoryMb(properties),
                         maxSandboxes(properties));
         return defaults.with(
                 s -> {
@@ -349,6 +358,7 @@ public record WorkerContext(
                 ResponsePorts.EPHEMERAL,
                 null,
                 null,
+                settings.memoryMb(),
                 null,
                 null,
                 WarmUpSettings.OFF,

@@ -22,7 +22,7 @@ class WorkerCallPathTest {
     void shouldRunCallsUnderSuccessiveBookingsAndEndItsThreads(final boolean isShared)
             throws Exception {
         final List<Thread> threads;
-        try (WorkerCallPath path = new WorkerCallPath(isShared)) {
+        try (WorkerCallPath path = new WorkerCallPath(new BalancerOnly(), isShared)) {
             for (int slice = 0; slice < 5; slice++) {
                 assertTrue(path.callFor(TimeUnit.MILLISECONDS.toNanos(150)) > 0);
             }
@@ -32,7 +32,7 @@ class WorkerCallPathTest {
                             .toList();
         }
 
-        assertEquals(4, threads.size());
+        assertEquals(2, threads.size());
         for (final Thread thread : threads) {
             thread.join();
         }
@@ -44,7 +44,7 @@ class WorkerCallPathTest {
         ClusterTls.use(
                 StandInLink.INGRESS,
                 new TlsSettings(TlsSettings.Mode.REQUIRED, null, LinkSettings.REQUIRED));
-        try (WorkerCallPath path = new WorkerCallPath(false)) {
+        try (WorkerCallPath path = new WorkerCallPath(new BalancerOnly(), false)) {
             assertTrue(path.callFor(TimeUnit.MILLISECONDS.toNanos(150)) > 0);
             assertEquals(linksBefore + 2, LinkCounts.OPEN.get(), "both ends of one link");
         } finally {

@@ -7,11 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
-import io.berth.isolation.MicroVmSettings;
+import io.berth.errors.Errors;
 import io.berth.wire.KeyFile;
-import io.berth.wire.MicroVms;
 import io.berth.worker.load.LoadSettings;
-import io.berth.worker.protocol.WorkerSettings;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -67,47 +65,17 @@ class WorkerContextTest {
     }
 
     @Test
-    void shouldOfferMicroVmsOnlyByItsLauncherAndNeverByALabel() {
-        file.setProperty("berth.worker.labels", "isolation=microvm");
-        assertEquals(0, conclude().settings().guestOverheadMb());
-        file.setProperty("berth.worker.labels", MicroVms.LABEL);
-        assertThrows(ConfigurationException.class, this::conclude);
-    }
+    void shouldOfferNoRuntimesAndNameThePackageThatHasTheirSettings() {
+        file.setProperty("berth.worker.isolation", "bubblewrap");
+        file.setProperty("berth.worker.spares", "1");
+        final ProcessProperties properties = new ProcessProperties(file, environment, system);
 
-    @Test
-    void shouldOfferNoMoreMemoryThanItsMicroVmsAndSparesLeave() {
-        file.setProperty("berth.worker.isolation", "microvm");
-        final WorkerSettings offer = conclude().settings();
-        final int sparesMb = 2 * MicroVmSettings.overheadMb(128);
-        int mostMb = 0;
-
-        for (int functionMb = 128; functionMb <= 4_096; functionMb++) {
-            final int sandboxes = offer.memoryMb() / (functionMb + offer.guestOverheadMb());
-            mostMb =
-                    Math.max(
-                            mostMb,
-                            sparesMb
-                                    + sandboxes
-                                            * (functionMb
-                                                    + MicroVmSettings.overheadMb(functionMb)));
-        }
-
-        assertTrue(mostMb > 4_000 && mostMb <= 4_096, mostMb + " MB");
-    }
-
-    @Test
-    void shouldRefuseMemoryThatHoldsNoMicroVm() {
-        file.setProperty("berth.worker.isolation", "microvm");
-        file.setProperty("berth.worker.memory.mb", "512");
-        final String message =
-                assertThrows(ConfigurationException.class, this::conclude).getMessage();
-        assertTrue(
-                message.startsWith("berth.worker.memory.mb=512")
-                        && message.endsWith("berth.worker.microvm.spares"),
-                message);
-
-        file.setProperty("berth.worker.microvm.spares", "0");
-        assertTrue(conclude().settings().guestOverheadMb() > 0);
+        assertEquals(List.of(), WorkerContext.conclude(properties).settings().labelsWithRuntimes());
+        assertEquals(
+                List.of(
+                        Errors.needsPlatform(
+                                "setting berth.worker.isolation, berth.worker.spares")),
+                List.copyOf(properties.warnings()));
     }
 
     @Test

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.isolation.LauncherCpu;
+import io.berth.kernel.LauncherCpu;
 import io.berth.metrics.MetricsServer;
 import io.berth.testing.Eventually;
 import io.berth.transport.FreePorts;

@@ -1,7 +1,6 @@
 package io.berth.worker.load;
 
-import io.berth.isolation.CpuQuota;
-import io.berth.isolation.LauncherCpu;
+import io.berth.kernel.LauncherCpu;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package io.berth.worker.load;
 
-import io.berth.isolation.CpuCounter;
-import io.berth.isolation.ProcFiles;
+import io.berth.kernel.CpuCounter;
+import io.berth.kernel.ProcFiles;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

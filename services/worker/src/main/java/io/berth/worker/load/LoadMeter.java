@@ -1,6 +1,6 @@
 package io.berth.worker.load;
 
-import io.berth.isolation.ProcFiles;
+import io.berth.kernel.ProcFiles;
 import io.berth.worker.load.SandboxSampler.Sample;
 import io.berth.worker.protocol.LoadListener;
 import io.berth.worker.protocol.SandboxListener;

@@ -1,6 +1,6 @@
 package io.berth.worker.load;
 
-import io.berth.isolation.CpuTime;
+import io.berth.kernel.CpuTime;
 
 /** A sandbox whose CPU time can be read. Only the meter's thread calls these methods. */
 public interface Metered {

@@ -1,7 +1,7 @@
 package io.berth.worker.load;
 
-import io.berth.isolation.KernelFiles;
-import io.berth.isolation.ProcFiles;
+import io.berth.kernel.KernelFiles;
+import io.berth.kernel.ProcFiles;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.HashMap;

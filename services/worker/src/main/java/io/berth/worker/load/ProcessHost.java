@@ -1,6 +1,6 @@
 package io.berth.worker.load;
 
-import io.berth.isolation.LauncherCpu;
+import io.berth.kernel.LauncherCpu;
 
 /** The combined CPU use and health of a worker's process sandboxes. Thread safe. */
 public interface ProcessHost {

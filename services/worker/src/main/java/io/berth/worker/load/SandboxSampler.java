@@ -1,6 +1,6 @@
 package io.berth.worker.load;
 
-import io.berth.isolation.CpuTime;
+import io.berth.kernel.CpuTime;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package io.berth.worker.sandbox;
 
-import io.berth.isolation.CpuTime;
+import io.berth.kernel.CpuTime;
 import io.berth.wire.CpuLoad;
 import io.berth.worker.load.Metered;
 import java.util.regex.Matcher;

@@ -2,10 +2,11 @@ package io.berth.worker.sandbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.isolation.CpuTime;
+import io.berth.kernel.CpuAccount;
+import io.berth.kernel.CpuTime;
 import io.berth.transport.AdaptiveSpin;
 import io.berth.worker.function.FunctionHandler;
-import io.berth.worker.load.GroupCpu;
+import io.berth.worker.load.JvmThreads;
 import io.berth.worker.load.Metered;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -49,9 +50,10 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
     private final Consumer<String> log;
     private final RunLog output;
 
-    // Both are null if the code is part of the worker's program.
+    // These are null if the code is part of the worker's program.
     private final FunctionThreads threads;
-    private final GroupCpu cpu;
+    private final JvmThreads counter;
+    private final CpuAccount cpu;
 
     /** The first slot's thread also loads and closes the function. */
     private final Slot[] slots;
@@ -80,11 +82,13 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
         this.output = output;
         if (code.isPartOfProgram()) {
             threads = null;
+            counter = null;
             cpu = null;
         } else {
             threads = new FunctionThreads(this, spec.name(), log);
             threads.output(output.sink());
-            cpu = new GroupCpu(threads);
+            counter = new JvmThreads(threads);
+            cpu = new CpuAccount(counter, System.nanoTime());
         }
         slots = new Slot[spec.slots()];
         Arrays.setAll(slots, Slot::new);
@@ -152,14 +156,14 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
 
     @Override
     public CpuTime cpuTime() {
-        return cpu.read();
+        return cpu.read(System.nanoTime());
     }
 
     // ---- the threads of the sandbox
 
     private void measureThisThread() {
-        if (cpu != null) {
-            cpu.addCurrentThread();
+        if (counter != null) {
+            counter.addCurrentThread();
         }
     }
 

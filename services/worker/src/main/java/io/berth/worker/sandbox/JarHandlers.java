@@ -1,11 +1,12 @@
 package io.berth.worker.sandbox;
 
-import io.berth.code.CodeCache;
+import io.berth.errors.Errors;
 import io.berth.wire.CodeContent;
 import io.berth.worker.function.FunctionHandler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.agrona.CloseHelper;
@@ -16,65 +17,51 @@ import org.agrona.CloseHelper;
  */
 public final class JarHandlers implements HandlerSource {
     private final Path directory;
-    private final Cache cache;
+    private final Store store;
 
-    /** Gives access to the worker's code cache on a background thread. */
-    public interface Cache {
-        <T> CompletableFuture<T> use(CacheWork<T> work);
-    }
-
-    /** Blocking work with the code cache. */
-    public interface CacheWork<T> {
-        T run(CodeCache cache) throws IOException;
+    /** Fetches the jars that the cluster stores. */
+    public interface Store {
+        /**
+         * Does its work on a background thread.
+         *
+         * @param local returns this host's copy of the jar, or null if it has none. It blocks.
+         */
+        CompletableFuture<Jar> fetch(String tenant, String manifest, Callable<Path> local);
     }
 
     /**
-     * @param held keeps a stored jar in the cache; null for a jar on this host.
+     * A jar with its function's variables.
+     *
+     * @param held keeps a stored jar on the disk; null for a jar of this host.
      */
-    private record Jar(Path path, Map<String, String> environment, CodeCache.Code held) {}
+    public record Jar(Path path, Map<String, String> environment, AutoCloseable held) {}
 
     /**
      * @param directory the base directory for relative paths.
-     * @param cache null if this worker cannot reach the code store.
+     * @param store null on a worker without the platform.
      */
-    public JarHandlers(final Path directory, final Cache cache) {
+    public JarHandlers(final Path directory, final Store store) {
         this.directory = directory;
-        this.cache = cache;
+        this.store = store;
     }
 
     @Override
     public Code open(final SandboxSpec spec, final String tenant) {
+        final String manifest = CodeContent.manifestIn(spec.code());
+        if (manifest.isEmpty() || store == null) {
+            return new JarCode(spec.code(), null);
+        }
         // The fetch starts here, because a function's thread would pass its group on to new
         // threads.
-        final String manifest = CodeContent.manifestIn(spec.code());
         return new JarCode(
                 spec.code(),
-                manifest.isEmpty() || cache == null
-                        ? null
-                        : cache.use(
-                                code ->
-                                        fetch(
-                                                code,
-                                                HandlerCode.parse(spec.code()),
-                                                tenant,
-                                                manifest)));
-    }
-
-    private Jar fetch(
-            final CodeCache code,
-            final HandlerCode named,
-            final String tenant,
-            final String manifest)
-            throws IOException {
-        if (named.isIn(directory)) {
-            return new Jar(
-                    named.in(directory), code.manifest(tenant, manifest).environment(), null);
-        }
-        final CodeCache.Code held = code.acquire(tenant, manifest);
-        return new Jar(
-                held.directory().resolve(CodeContent.STORED_JAR),
-                held.manifest().environment(),
-                held);
+                store.fetch(
+                        tenant,
+                        manifest,
+                        () -> {
+                            final HandlerCode named = HandlerCode.parse(spec.code());
+                            return named.isIn(directory) ? named.in(directory) : null;
+                        }));
     }
 
     private final class JarCode implements Code {
@@ -93,6 +80,11 @@ public final class JarHandlers implements HandlerSource {
 
         @Override
         public ClassLoader load() throws IOException, InterruptedException {
+            if (stored == null && !CodeContent.manifestIn(reference).isEmpty()) {
+                // This host's copy would run without the function's variables.
+                throw new IllegalArgumentException(
+                        Errors.needsPlatform("a jar that the cluster stores"));
+            }
             try {
                 jar =
                         stored == null

@@ -1,5 +1,6 @@
 package io.berth.worker.sandbox;
 
+import io.berth.errors.Errors;
 import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.StartSandboxDecoder;
@@ -170,8 +171,11 @@ public final class SandboxHost implements SandboxRuntime {
                     default -> null;
                 };
         if (starter == null) {
-            notices.startFailed(
-                    spec, StartProblem.of(spec, true, "kind " + kind + " is not supported"));
+            final String reason =
+                    kind == SandboxKind.PROCESS
+                            ? Errors.needsPlatform("a function in a process")
+                            : "kind " + kind + " is not supported";
+            notices.startFailed(spec, StartProblem.of(spec, true, reason));
             return;
         }
         if (kind == SandboxKind.HANDLER) {

@@ -5,4 +5,4 @@ package io.berth.worker.usage;
  *
  * @param version the published version, or 0 for {@code $LATEST}.
  */
-record FunctionVersion(String tenant, String function, int version) {}
+public record FunctionVersion(String tenant, String function, int version) {}

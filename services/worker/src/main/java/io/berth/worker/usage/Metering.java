@@ -3,10 +3,8 @@ package io.berth.worker.usage;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.control.ControlJson;
 import io.berth.control.activity.ActivityQuery;
-import io.berth.events.usage.UsageReport;
 import io.berth.metrics.Samples;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
@@ -15,19 +13,12 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /** Distributes the batches of {@link Tallies} on a thread of its own. */
 public final class Metering implements AutoCloseable {
-    /** A new local cluster announces its event store only after its workers have started. */
-    private static final long FIRST_HEARTBEAT_MS = 5_000;
-
     private static final long CLOSE_MS = 4_000;
 
-    private final String worker;
-    private final UsageFile file;
-    private final Consumer<UsageReport> store;
-    private final Consumer<String> log;
+    private final Sink sink;
     private final BlockingQueue<List<Increment>> batches = new LinkedBlockingQueue<>();
     private final Tallies tallies = new Tallies(batches::add);
     private final ActivityBook activity = new ActivityBook(System::currentTimeMillis);
@@ -37,21 +28,19 @@ public final class Metering implements AutoCloseable {
             new BackgroundThread("berth-metering", CLOSE_MS, this::run);
     private volatile boolean isClosing;
 
-    /**
-     * Starts the thread.
-     *
-     * @param file keeps what the event store has not acknowledged.
-     * @param store behaves like {@link io.berth.events.UsageClient#report}.
-     */
-    public Metering(
-            final String worker,
-            final Path file,
-            final Consumer<UsageReport> store,
-            final Consumer<String> log) {
-        this.worker = worker;
-        this.file = new UsageFile(file, log);
-        this.store = store;
-        this.log = log;
+    /** Receives the counts on the metering thread. */
+    public interface Sink {
+        /**
+         * Takes a batch. The first one is empty, and is never the last.
+         *
+         * @return the milliseconds without calls after which it wants an empty batch.
+         */
+        long add(List<Increment> batch, boolean isLast);
+    }
+
+    /** Starts the thread. */
+    public Metering(final Sink sink) {
+        this.sink = sink;
         thread.start();
     }
 
@@ -79,35 +68,15 @@ public final class Metering implements AutoCloseable {
     }
 
     private void run() {
-        final UsageLedger ledger = new UsageLedger(worker, file.read(worker));
-        // If the worker is killed before its first report, the file still reveals the gap.
-        ledger.add(List.of(), System.currentTimeMillis());
-        file.write(ledger.outstanding());
-        List<Increment> batch = take(FIRST_HEARTBEAT_MS);
-        if (isClosing && batch.isEmpty()) {
-            ledger.complete();
-            file.write(ledger.outstanding());
-            return;
+        long limitMs = sink.add(List.of(), false);
+        boolean isLast = false;
+        while (!isLast) {
+            final List<Increment> batch = take(limitMs);
+            activity.add(batch);
+            metrics.add(batch, System.currentTimeMillis());
+            isLast = isClosing && batches.isEmpty();
+            limitMs = sink.add(batch, isLast);
         }
-        try (UsageReporter reporter = new UsageReporter(ledger, store, log)) {
-            while (true) {
-                activity.add(batch);
-                metrics.add(batch, System.currentTimeMillis());
-                ledger.add(batch, System.currentTimeMillis());
-                if (isClosing && batches.isEmpty()) {
-                    break;
-                }
-                reporter.wake();
-                // Without calls or a store, the file only has to follow the heartbeats.
-                if (reporter.hasStore() || batch.isEmpty()) {
-                    file.write(ledger.outstanding());
-                }
-                batch = take(UsageReport.HEARTBEAT_MS);
-            }
-            ledger.complete();
-            file.write(ledger.outstanding());
-        }
-        file.write(ledger.outstanding());
     }
 
     private List<Increment> take(final long limitMs) {

@@ -44,7 +44,9 @@ public final class BookedCaller {
      */
     private static final int LOCAL_SHARE = 4;
 
-    private final UnsafeBuffer payload = new UnsafeBuffer(new byte[] {'{', '}'});
+    /** Both JSON and the run time of a synthetic function. */
+    private final UnsafeBuffer payload = new UnsafeBuffer(new byte[] {'0'});
+
     private final InvokeRequest request =
             new InvokeRequest()
                     .payloadLength(payload.capacity())

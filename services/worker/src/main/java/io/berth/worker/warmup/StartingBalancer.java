@@ -26,13 +26,16 @@ public final class StartingBalancer extends StandInLink {
     private static final long LEASE_NS = 2_500_000_000L;
 
     private final BookedCaller caller;
+    private final SandboxKind kind;
     private String endpoint;
     private long incarnation;
     private long lastEvent;
 
-    public StartingBalancer(final ClusterLinkHandler worker, final BookedCaller caller) {
+    public StartingBalancer(
+            final ClusterLinkHandler worker, final BookedCaller caller, final SandboxKind kind) {
         super(worker);
         this.caller = caller;
+        this.kind = kind;
     }
 
     @Override
@@ -98,7 +101,8 @@ public final class StartingBalancer extends StandInLink {
                             .startTimeoutNs(TIMEOUT_NS)
                             .memoryMb(SANDBOX_MB)
                             .sandboxSlots(1)
-                            .kind(SandboxKind.PROCESS)
+                            .startUpNs(0)
+                            .kind(kind)
                             .name(NAME)
                             .code(NAME + '/')
                             .tenant(NAME));

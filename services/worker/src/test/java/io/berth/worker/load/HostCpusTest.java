@@ -3,7 +3,7 @@ package io.berth.worker.load;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.isolation.LauncherCpu;
+import io.berth.kernel.LauncherCpu;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

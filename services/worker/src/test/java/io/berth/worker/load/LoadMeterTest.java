@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 
-import io.berth.isolation.CpuTime;
-import io.berth.isolation.LauncherCpu;
+import io.berth.kernel.CpuTime;
+import io.berth.kernel.LauncherCpu;
 import io.berth.testing.Eventually;
 import io.berth.worker.protocol.LoadListener;
 import io.berth.worker.protocol.SandboxListener;

@@ -2,7 +2,7 @@ package io.berth.worker.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.berth.isolation.CpuTime;
+import io.berth.kernel.CpuTime;
 import io.berth.worker.load.SandboxSampler.Sample;
 import java.util.ArrayList;
 import java.util.List;

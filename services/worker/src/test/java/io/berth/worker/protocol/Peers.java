@@ -8,14 +8,12 @@ import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.CancelRunEncoder;
 import io.berth.schemas.protocol.HelloRejectedEncoder;
 import io.berth.schemas.protocol.KeepBookingEncoder;
-import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.RecallBookingEncoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.ReportRequestEncoder;
 import io.berth.schemas.protocol.RevokeTokenEncoder;
 import io.berth.schemas.protocol.SandboxKind;
-import io.berth.schemas.protocol.StartSandboxDecoder;
 import io.berth.schemas.protocol.StartSandboxEncoder;
 import io.berth.schemas.protocol.StopSandboxEncoder;
 import io.berth.schemas.protocol.WorkerAckEncoder;
@@ -43,59 +41,6 @@ public final class Peers {
     }
 
     // ---- for sandboxes
-
-    /** A command to start a sandbox. */
-    public static StartSandboxDecoder startCommand(
-            final long sandboxId,
-            final long functionId,
-            final int functionVersion,
-            final long timeoutNs,
-            final long startUpNs,
-            final int memoryMb,
-            final int sandboxSlots,
-            final SandboxKind kind,
-            final String functionName,
-            final String code) {
-        final MutableDirectBuffer message = new ExpandableArrayBuffer();
-        new StartSandboxEncoder()
-                .wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
-                .sandboxId(sandboxId)
-                .functionId(functionId)
-                .functionVersion(functionVersion)
-                .timeoutNs(timeoutNs)
-                .startUpNs(startUpNs)
-                .memoryMb(memoryMb)
-                .sandboxSlots(sandboxSlots)
-                .kind(kind)
-                .name(functionName)
-                .code(code)
-                .tenant("shop");
-        return new StartSandboxDecoder().wrapAndApplyHeader(message, 0, new MessageHeaderDecoder());
-    }
-
-    /** A run that has begun. */
-    public static RunDecoder run(
-            final long sandboxId,
-            final int sandboxSlot,
-            final long token,
-            final long invocationId,
-            final long timeoutNs,
-            final DirectBuffer payload,
-            final int offset,
-            final int length) {
-        final MutableDirectBuffer message = new ExpandableArrayBuffer();
-        new RunEncoder()
-                .wrapAndApplyHeader(message, 0, new io.berth.schemas.payload.MessageHeaderEncoder())
-                .sandboxId(sandboxId)
-                .sandboxSlot(sandboxSlot)
-                .token(token)
-                .invocationId(invocationId)
-                .timeoutNs(timeoutNs)
-                .putBody(payload, offset, length);
-        return new RunDecoder()
-                .wrapAndApplyHeader(
-                        message, 0, new io.berth.schemas.payload.MessageHeaderDecoder());
-    }
 
     // ---- the balancer
 
@@ -425,6 +370,8 @@ public final class Peers {
             final long timeoutNs,
             final byte[] payload) {
         final DirectBuffer body = new UnsafeBuffer(payload);
-        begin(runtime, run(sandboxId, 0, token, invocationId, timeoutNs, body, 0, payload.length));
+        begin(
+                runtime,
+                Decoded.run(sandboxId, 0, token, invocationId, timeoutNs, body, 0, payload.length));
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.testing.Eventually;
 import io.berth.testing.Program;
+import io.berth.worker.protocol.Decoded;
 import io.berth.worker.protocol.Peers;
 import io.berth.worker.protocol.SandboxListener;
 import java.nio.charset.StandardCharsets;
@@ -67,7 +68,7 @@ class ExitingFunctionTest {
                             null);
             Runtime.getRuntime().addShutdownHook(new Thread(host::onShutdown));
             sandboxes.startSandbox(
-                    Peers.startCommand(
+                    Decoded.startCommand(
                             1,
                             9,
                             3,

@@ -8,6 +8,7 @@ import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.testing.Eventually;
 import io.berth.wire.CodeContent;
+import io.berth.worker.protocol.Decoded;
 import io.berth.worker.protocol.Peers;
 import io.berth.worker.protocol.RunInput;
 import io.berth.worker.protocol.SandboxListener;
@@ -124,7 +125,7 @@ class HandlerSandboxTest implements SandboxListener {
         start(SOURCE);
         final byte[] payload = "nothing".getBytes(StandardCharsets.UTF_8);
         final RunDecoder run =
-                Peers.run(1, 0, 10, 110, WAIT_NS, new UnsafeBuffer(payload), 0, payload.length);
+                Decoded.run(1, 0, 10, 110, WAIT_NS, new UnsafeBuffer(payload), 0, payload.length);
         final RunInput input = new RunInput().wrap(run);
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         final BooleanSupplier hasEnded = () -> ended == begun;
@@ -322,7 +323,7 @@ class HandlerSandboxTest implements SandboxListener {
 
     private void startSandbox(final String code) {
         host.startSandbox(
-                Peers.startCommand(1, 9, 3, 1_000, 0, 64, 1, SandboxKind.HANDLER, "greet", code));
+                Decoded.startCommand(1, 9, 3, 1_000, 0, 64, 1, SandboxKind.HANDLER, "greet", code));
     }
 
     private void run(final long token, final String payload) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.schemas.protocol.SandboxKind;
+import io.berth.worker.protocol.Decoded;
 import io.berth.worker.protocol.Peers;
 import io.berth.worker.protocol.SandboxListener;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ class RelayTest implements SandboxListener {
                         null);
         for (long id = 1; id <= SANDBOXES; id++) {
             host.startSandbox(
-                    Peers.startCommand(
+                    Decoded.startCommand(
                             id,
                             9,
                             3,

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.schemas.payload.RunDecoder;
-import io.berth.worker.protocol.Peers;
+import io.berth.worker.protocol.Decoded;
 import io.berth.worker.protocol.RunInput;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,7 @@ class RunTest {
 
     private static Run run() {
         final RunDecoder run =
-                Peers.run(1, 0, 1, 1, TIMEOUT_NS, new UnsafeBuffer(new byte[0]), 0, 0);
+                Decoded.run(1, 0, 1, 1, TIMEOUT_NS, new UnsafeBuffer(new byte[0]), 0, 0);
         return new Run(run, new RunInput().wrap(run));
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.protocol.SandboxKind;
+import io.berth.worker.protocol.Decoded;
 import io.berth.worker.protocol.Peers;
 import io.berth.worker.protocol.SandboxListener;
 import java.nio.ByteOrder;
@@ -56,7 +57,7 @@ class SyntheticSandboxesTest implements SandboxListener {
         started();
         final UnsafeBuffer payload = new UnsafeBuffer(new byte[8]);
         payload.putLong(0, 777, ByteOrder.LITTLE_ENDIAN);
-        Peers.begin(host, Peers.run(1, 0, 10, 1, 1_000, payload, 0, 8));
+        Peers.begin(host, Decoded.run(1, 0, 10, 1, 1_000, payload, 0, 8));
         at(nowNs + 776);
         assertEquals(List.of(), heard);
         at(nowNs + 1);
@@ -70,7 +71,7 @@ class SyntheticSandboxesTest implements SandboxListener {
         payload.putLong(2, 777, ByteOrder.LITTLE_ENDIAN);
         payload.putStringWithoutLengthAscii(10, SyntheticPayload.ECHO);
         payload.putLong(994, 4_711);
-        final RunDecoder run = Peers.run(1, 0, 10, 1, 1_000, payload, 2, 1_000);
+        final RunDecoder run = Decoded.run(1, 0, 10, 1, 1_000, payload, 2, 1_000);
         Peers.begin(host, run);
         final byte[] sent = new byte[1_000];
         payload.getBytes(2, sent);
@@ -87,7 +88,7 @@ class SyntheticSandboxesTest implements SandboxListener {
     void shouldFailOnALongPayloadThatAsksForNothing() {
         started();
         final UnsafeBuffer payload = new UnsafeBuffer(new byte[SyntheticPayload.MIN_ECHO_LENGTH]);
-        Peers.begin(host, Peers.run(1, 0, 10, 1, 1_000, payload, 0, payload.capacity()));
+        Peers.begin(host, Decoded.run(1, 0, 10, 1, 1_000, payload, 0, payload.capacity()));
         at(nowNs);
         assertEquals(List.of("ended 1 10 false"), heard);
     }
@@ -169,7 +170,7 @@ class SyntheticSandboxesTest implements SandboxListener {
 
     private void start(final long sandboxId, final long startUpNs) {
         host.startSandbox(
-                Peers.startCommand(
+                Decoded.startCommand(
                         sandboxId, 9, 1, 1_000, startUpNs, 64, 1, SandboxKind.SYNTHETIC, "f", ""));
     }
 

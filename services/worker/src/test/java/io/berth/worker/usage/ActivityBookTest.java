@@ -1,6 +1,6 @@
 package io.berth.worker.usage;
 
-import static io.berth.worker.usage.UsageLedgerTest.calls;
+import static io.berth.worker.usage.Counted.calls;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.control.activity.Activity;

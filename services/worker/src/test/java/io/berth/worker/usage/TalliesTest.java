@@ -1,37 +1,18 @@
 package io.berth.worker.usage;
 
+import static io.berth.worker.usage.Counted.start;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.control.activity.CallStats;
 import io.berth.schemas.payload.RunEnd;
-import io.berth.schemas.protocol.MessageHeaderDecoder;
-import io.berth.schemas.protocol.MessageHeaderEncoder;
-import io.berth.schemas.protocol.SandboxKind;
-import io.berth.schemas.protocol.StartSandboxDecoder;
-import io.berth.schemas.protocol.StartSandboxEncoder;
 import io.berth.worker.protocol.CallMeter;
 import java.util.ArrayList;
 import java.util.List;
-import org.agrona.ExpandableArrayBuffer;
-import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.Test;
 
 class TalliesTest {
     private final List<Increment> increments = new ArrayList<>();
     private final Tallies tallies = new Tallies(increments::addAll);
-
-    static StartSandboxDecoder start(final String name, final String tenant) {
-        final MutableDirectBuffer message = new ExpandableArrayBuffer();
-        new StartSandboxEncoder()
-                .wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
-                .memoryMb(256)
-                .provisioned((short) (name.endsWith(":0") ? 1 : 0))
-                .kind(SandboxKind.PROCESS)
-                .name(name)
-                .code("old/digest")
-                .tenant(tenant);
-        return new StartSandboxDecoder().wrapAndApplyHeader(message, 0, new MessageHeaderDecoder());
-    }
 
     @Test
     void shouldHandOverEachCountOnceAndOnTimeEvenIfItsSandboxIsGone() {

@@ -1,0 +1,169 @@
+package io.berth.worker.lambda;
+
+import io.berth.code.CodeClient;
+import io.berth.config.ProcessProperties;
+import io.berth.control.AnyNode;
+import io.berth.control.CodeHint;
+import io.berth.control.ImageRequest;
+import io.berth.control.RuntimeInventory;
+import io.berth.control.SecretClient;
+import io.berth.events.EventClient;
+import io.berth.worker.WorkerContext;
+import io.berth.worker.WorkerPlatform;
+import io.berth.worker.billing.UsageRecorder;
+import io.berth.worker.control.WorkerRoute;
+import io.berth.worker.load.ProcessHost;
+import io.berth.worker.process.ImageLoader;
+import io.berth.worker.process.Prefetcher;
+import io.berth.worker.process.ProcessSandboxes;
+import io.berth.worker.process.ProcessSettings;
+import io.berth.worker.process.ThreadSandboxes;
+import io.berth.worker.protocol.WorkerSettings;
+import io.berth.worker.runtime.InventoryRoute;
+import io.berth.worker.runtime.LabelWatch;
+import io.berth.worker.sandbox.ActiveSandbox;
+import io.berth.worker.sandbox.JarHandlers;
+import io.berth.worker.usage.Metering;
+import io.netty.channel.EventLoop;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.agrona.CloseHelper;
+
+/** The part of a worker that runs Lambda's functions in processes. */
+public record LambdaWorker(ProcessSettings settings) implements WorkerPlatform {
+    /** The service that a worker finds. */
+    public static final class Reader implements Provider {
+        @Override
+        public WorkerPlatform read(
+                final ProcessProperties properties, final String workerName, final Path logDir) {
+            return new LambdaWorker(
+                    ProcessSettings.read(
+                            properties, WorkerContext.ownFile(logDir, "sandboxes", workerName)));
+        }
+    }
+
+    /** Returns the settings for processes of a worker that has found this platform. */
+    public static ProcessSettings settingsOf(final WorkerContext worker) {
+        return ((LambdaWorker) worker.platform()).settings;
+    }
+
+    @Override
+    public WorkerSettings offer(final WorkerSettings worker, final Consumer<String> warnings) {
+        final List<String> labels = settings.runtimes().labelsToTry(worker.labels(), warnings);
+        return MicroVmMemory.apply(
+                worker.with(draft -> draft.labelsWithRuntimes = labels), settings.isolation());
+    }
+
+    @Override
+    public Running start(
+            final WorkerContext context, final EventLoop sharedLoop, final Consumer<String> log) {
+        final String ingress = context.ingressEndpoints();
+        return new Started(
+                settings,
+                context,
+                new ProcessSandboxes(
+                                settings,
+                                () -> new CodeClient(ingress, context::identity),
+                                new SecretClient(new AnyNode(ingress, context::identity)),
+                                log,
+                                sharedLoop)
+                        .guardEventStoreOf(new AnyNode(ingress, context::identity)),
+                log);
+    }
+
+    @Override
+    public ActiveSandbox.Starter warmUpSandboxes(final EventLoop loop) {
+        return new ThreadSandboxes(loop);
+    }
+
+    private static final class Started implements Running {
+        private final ProcessSettings settings;
+        private final WorkerContext context;
+        private final ProcessSandboxes sandboxes;
+        private final Consumer<String> log;
+        private LabelWatch labels;
+
+        Started(
+                final ProcessSettings settings,
+                final WorkerContext context,
+                final ProcessSandboxes sandboxes,
+                final Consumer<String> log) {
+            this.settings = settings;
+            this.context = context;
+            this.sandboxes = sandboxes;
+            this.log = log;
+        }
+
+        @Override
+        public ActiveSandbox.Starter processes() {
+            return sandboxes;
+        }
+
+        @Override
+        public ProcessHost host() {
+            return sandboxes;
+        }
+
+        @Override
+        public JarHandlers.Store storedJars() {
+            return sandboxes::fetchJar;
+        }
+
+        @Override
+        public Map<String, WorkerRoute> routes() {
+            return Map.ofEntries(
+                    Map.entry(CodeHint.PATH, new Prefetcher(sandboxes, settings)),
+                    Map.entry(ImageRequest.PATH, new ImageLoader(sandboxes::prepare)),
+                    Map.entry(RuntimeInventory.PATH, new InventoryRoute(settings.runtimes())),
+                    Map.entry(SecretClient.ANNOUNCE, sandboxes.secrets()));
+        }
+
+        @Override
+        public Metering.Sink usage() {
+            final String name = context.settings().name();
+            final EventClient store =
+                    new EventClient(context.ingressEndpoints(), context::identity, Duration.ZERO);
+            return new UsageRecorder(
+                    name,
+                    Path.of(
+                            WorkerContext.ownFile(context.functionLogDir(), "usage", name)
+                                    + ".cbor"),
+                    store.usage()::report,
+                    log);
+        }
+
+        @Override
+        public CompletionStage<EventLoop> eventLoop() {
+            return sandboxes.eventLoop();
+        }
+
+        @Override
+        public void watchLabels(final Consumer<List<String>> listener) {
+            labels =
+                    new LabelWatch(
+                            settings.runtimes(),
+                            context.settings().labels(),
+                            context.settings().labelsWithRuntimes(),
+                            lists -> {
+                                log.accept(
+                                        "the runtimes have changed: "
+                                                + lists.stream().findFirst().orElse("none"));
+                                listener.accept(lists);
+                            });
+        }
+
+        @Override
+        public void awaitHostCheck() {
+            sandboxes.awaitTestSandbox();
+        }
+
+        @Override
+        public void close() {
+            CloseHelper.closeAll(labels, sandboxes);
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Plugs the runtimes, their sandboxes and the usage reports into a worker. */
+package io.berth.worker.lambda;
