@@ -39,6 +39,7 @@
     <module>lambda/runtimes</module>
     <module>libraries/worker-library</module>
     <module>services/front-end</module>
+    <module>lambda/api</module>
     <module>lambda/event-store</module>
     <module>services/registry</module>
     <module>services/relay</module>
@@ -147,6 +148,7 @@
       <dependency><groupId>io.berth</groupId><artifactId>worker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>runtimes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>front-end</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>lambda-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>event-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>http-routes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>templates</artifactId><version>${project.version}</version></dependency>

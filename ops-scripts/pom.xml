@@ -19,6 +19,7 @@
     <dependency><groupId>io.berth</groupId><artifactId>worker</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>runtimes</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>front-end</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>lambda-api</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>event-store</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>registry</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>relay</artifactId></dependency>

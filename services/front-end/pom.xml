@@ -18,7 +18,6 @@
     <dependency><groupId>io.berth</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>code-store</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>control</artifactId></dependency>
-    <dependency><groupId>io.berth</groupId><artifactId>event-client</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>http-routes</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
     <dependency>
@@ -46,8 +45,6 @@
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-auth-aws</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>invoker</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>catalog</artifactId></dependency>
-    <dependency><groupId>io.berth</groupId><artifactId>images</artifactId></dependency>
-    <dependency><groupId>io.berth</groupId><artifactId>deployments</artifactId></dependency>
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version>
       <!-- It depends only on annotations. -->
@@ -84,6 +81,13 @@
         <configuration>
           <archive><manifest><mainClass>io.berth.front.BerthFrontEnd</mainClass></manifest></archive>
         </configuration>
+        <executions>
+          <execution>
+            <!-- The platform's tests use the test server. They depend on this jar even in a build that skips tests. -->
+            <goals><goal>test-jar</goal></goals>
+            <configuration><skip>false</skip><includes><include>io/berth/**</include></includes></configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -27,13 +27,16 @@ import io.berth.control.RuntimeInventory;
 import io.berth.events.wire.Cbor;
 import io.berth.events.wire.Operation;
 import io.berth.front.access.LoopbackAuthenticator;
+import io.berth.front.control.CodeDetails;
 import io.berth.front.control.ControlPlane;
 import io.berth.front.control.ImageImports;
+import io.berth.front.directory.FunctionDirectory;
 import io.berth.front.events.EventApi;
 import io.berth.front.host.Hosts;
 import io.berth.front.http.HttpLimits;
 import io.berth.front.http.Routes;
 import io.berth.front.lookup.LeaderWatch;
+import io.berth.front.page.DetailsRoute;
 import io.berth.image.Registries;
 import io.berth.image.RegistrySettings;
 import io.berth.json.Json;
@@ -121,8 +124,9 @@ final class MemoryCluster implements AutoCloseable {
         imports = new ImageImports(catalog, new Registries(registries), line -> {});
         final Routes routes = new Routes();
         final EventApi ofEvents = new EventApi(catalog.events.store, catalog::has);
-        new ControlPlane(catalog, LeaderWatch.OFF, line -> {})
-                .addTo(routes, ofEvents, Hosts.LOCAL, imports);
+        new ControlPlane(catalog, new FunctionDirectory(catalog, LeaderWatch.OFF), line -> {})
+                .addTo(routes, ofEvents, imports);
+        new DetailsRoute(catalog, Hosts.LOCAL, new CodeDetails(catalog)).addTo(routes);
         ofEvents.addTo(routes);
         frontEnd =
                 new io.berth.front.http.HttpServer(

@@ -89,8 +89,9 @@ class LayersTest {
             registry      BASE client code-store event-client http-routes catalog authority cluster-node
             worker        BASE client function-api
             runtimes      BASE client code-store event-client function-api isolation worker
-            front-end     BASE client code-store event-client http-routes catalog invoker
-            front-end     templates deployments images
+            front-end     BASE client code-store http-routes catalog invoker
+            api           BASE client code-store event-client http-routes catalog invoker
+            api           front-end templates deployments images
             event-store   BASE client code-store event-client catalog invoker authority cluster-node
             relay         BASE client worker front-end
             test-cluster  BASE client code-store function-api cluster-node worker

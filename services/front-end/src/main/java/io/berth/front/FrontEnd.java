@@ -1,7 +1,6 @@
 package io.berth.front;
 
 import io.berth.catalog.Catalog;
-import io.berth.catalog.EventSettings;
 import io.berth.client.ClusterHandle;
 import io.berth.client.protocol.ClientSettings;
 import io.berth.client.protocol.LeaderContact;
@@ -14,16 +13,12 @@ import io.berth.control.AnyNode;
 import io.berth.control.CertificateRequest;
 import io.berth.control.RotationWatch;
 import io.berth.control.SelfRestart;
-import io.berth.events.EventClient;
 import io.berth.front.access.AccessLease;
 import io.berth.front.access.ClusterAccessKeys;
 import io.berth.front.access.KeyAuthenticator;
 import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.access.ServerCertificate;
-import io.berth.front.control.ControlPlane;
-import io.berth.front.control.ImageImports;
-import io.berth.front.events.AsyncInvoke;
-import io.berth.front.events.EventApi;
+import io.berth.front.directory.FunctionDirectory;
 import io.berth.front.figures.HttpFigures;
 import io.berth.front.gateway.Gateway;
 import io.berth.front.host.HostRoutes;
@@ -41,19 +36,16 @@ import io.berth.front.invoke.Streams;
 import io.berth.front.invoke.TracingInvoker;
 import io.berth.front.invoke.WorkerSizes;
 import io.berth.front.jwt.TokenVerifier;
-import io.berth.front.logs.ClusterLogs;
-import io.berth.front.logs.LogsRoutes;
 import io.berth.front.lookup.OutageLog;
+import io.berth.front.page.DetailsRoute;
 import io.berth.front.page.HttpPage;
 import io.berth.front.page.PageRoutes;
-import io.berth.front.sts.StsRoutes;
 import io.berth.front.tls.HttpsCertificates;
 import io.berth.front.trace.SpanSender;
 import io.berth.front.trace.Tracer;
 import io.berth.front.url.HttpCalls;
 import io.berth.front.url.UrlRoutes;
 import io.berth.front.warmup.FrontCallPath;
-import io.berth.image.Registries;
 import io.berth.invoker.Invoker;
 import io.berth.invoker.NodeAttemptLookup;
 import io.berth.invoker.OnDemandClient;
@@ -112,8 +104,8 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     private final ClusterClients cell;
     private final OnDemandClient secondClient;
     private final Catalog catalog;
-    private final ControlPlane control;
-    private final ImageImports imports;
+    private final FunctionDirectory directory;
+    private final FrontExtension.Platform platform;
     private final RecursionGuard invoker;
     private final HttpServer server;
     private final CallWarmUp warmUp;
@@ -145,11 +137,8 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         final ClusterHandle handle = new ClusterHandle(settings.ingress(), settings.keyFile());
         cell = new ClusterClients(handle, settings.pipelining(), log, process.worker());
         secondClient = new OnDemandClient(cell::connectForCalls);
-        catalog =
-                new Catalog(
-                        cell, handle, new EventSettings(handle, Duration.ofSeconds(10), true, log));
-        control = new ControlPlane(catalog, cell.leader(), log);
-        imports = new ImageImports(catalog, new Registries(settings.registries()), log);
+        catalog = settings.extension().catalog(cell, handle, log);
+        directory = new FunctionDirectory(catalog, cell.leader());
         health = new HealthRoutes(this, this::hasLeader, System::nanoTime);
         clusterKeys =
                 settings.usesClusterAccess()
@@ -160,7 +149,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                         : null;
         door =
                 settings.tls().open().isOn()
-                        ? new FrontDoor(settings, cell.anyNode(), control.hosts(), log)
+                        ? new FrontDoor(settings, cell.anyNode(), directory.hosts(), log)
                         : null;
         feed =
                 new LeaderFeed(
@@ -175,8 +164,13 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         final AnyNode nodes = cell.anyNode();
         final CallNotes notes = new LoggedNotes(nodes, log);
         spans = settings.tracing().isOn() ? startSpanSender() : null;
-        invoker = new RecursionGuard(toCluster(nodes), control.recursion(), notes);
-        routes = routes(nodes, notes);
+        invoker = new RecursionGuard(toCluster(nodes), directory.recursion(), notes);
+        platform =
+                settings.extension()
+                        .start(
+                                new FrontExtension.Parts(
+                                        catalog, directory, invoker, cell::anyNode, log));
+        routes = routes(notes);
         server = new HttpServer(routes, gate(), settings.limits(), log, process.loops());
         server.countIn(figures);
         server.serveOnly(settings.users());
@@ -257,39 +251,35 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         return new CapacityCheck(once, new WorkerSizes(nodes));
     }
 
-    private Routes routes(final AnyNode nodes, final CallNotes notes) {
+    private Routes routes(final CallNotes notes) {
         final Routes routes = new Routes();
         final Streams streams = new Streams(invoker, settings.limits().bodyBytes());
-        final EventClient events = catalog.events.store;
-        final EventApi ofEvents = new EventApi(events, catalog::has);
         final Tracer tracer =
                 spans == null ? Tracer.OFF : new Tracer(settings.tracing(), spans::add);
         new InvokeRoutes(invoker, streams, settings.calls(), catalog::has, tracer)
-                .addTo(routes, new AsyncInvoke(events::submit, invoker));
-        control.addTo(routes, ofEvents, settings.hosts(), imports);
+                .addTo(routes, platform.events());
         final HttpCalls calls = new HttpCalls(invoker, streams, settings.calls(), notes, tracer);
-        final UrlRoutes urls = new UrlRoutes(control.urls(), calls);
+        final UrlRoutes urls = new UrlRoutes(directory.urls(), calls);
         urls.addTo(routes);
         new HostRoutes(
                         settings.hosts(),
-                        control.tenants(),
-                        control.hosts(),
+                        directory.tenants(),
+                        directory.hosts(),
                         new Gateway(calls, tokens, System::nanoTime),
                         urls,
                         !settings.requiresAccessKeys())
                 .addTo(routes);
-        ofEvents.addTo(routes);
-        StsRoutes.addTo(routes);
+        platform.addTo(routes);
+        new DetailsRoute(catalog, settings.hosts(), platform.code()).addTo(routes);
         final AnyNode toLeader = cell.anyNode();
         new HttpPage(figures, query -> query.ask(toLeader)).addTo(routes);
         new PageRoutes(
                         cell.anyNode(),
-                        control::functionNames,
-                        catalog.storage,
-                        control.sites(),
+                        directory.functions()::names,
+                        platform.storeMembers(),
+                        directory.sites(),
                         settings.hosts())
                 .addTo(routes);
-        new LogsRoutes(new ClusterLogs(nodes), control::functionNames).addTo(routes);
         health.addTo(routes, settings.metrics().requiresTls());
         return routes;
     }
@@ -379,7 +369,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
 
     private void refresh() {
         while (!refresher.pause(REFRESH_PERIOD_MS)) {
-            control.refresh();
+            directory.refresh();
         }
     }
 
@@ -393,7 +383,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
             // Keep the admin session open, or calls of URLs and routes would wait for a new
             // session. After an outage, a new one is quicker than finding that the old one is gone.
             if (!cell.leader().isAway()
-                    && (control.urls().isInUse() || control.hosts().isInUse())) {
+                    && (directory.urls().isInUse() || directory.hosts().isInUse())) {
                 cell.keepAlive();
             } else {
                 cell.rest();
@@ -425,9 +415,9 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         if (clusterKeys != null) {
             tenants.addAll(clusterKeys.tenants());
         }
-        control.urls().addTenants(tenants);
-        control.hosts().addTenants(tenants);
-        control.tenants().add(tenants);
+        directory.urls().addTenants(tenants);
+        directory.hosts().addTenants(tenants);
+        directory.tenants().add(tenants);
     }
 
     @Override
@@ -539,7 +529,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         if (!server.drain(settings.drainNs())) {
             log.accept("cancelling the calls that did not finish within " + FrontEndSettings.DRAIN);
         }
-        imports.close();
+        platform.close();
         care.close();
         refresher.close();
         CloseHelper.closeAll(rotation, door);

@@ -21,7 +21,6 @@ import io.berth.front.jwt.JwtSettings;
 import io.berth.front.tls.FrontTlsSettings;
 import io.berth.front.tls.PublicPorts;
 import io.berth.front.trace.TraceSettings;
-import io.berth.image.RegistrySettings;
 import io.berth.metrics.HttpAddress;
 import io.berth.metrics.MetricsSettings;
 import io.berth.routes.HostNames;
@@ -55,7 +54,7 @@ import java.util.stream.Stream;
  * @param tlsDirectory the directory of those hosts' certificates, or null for none.
  * @param metrics the port of the metrics that name tenants.
  * @param jwt the OpenID providers whose keys may be fetched.
- * @param registries the registries from which images may be pulled.
+ * @param extension the Lambda platform with its settings, or its stand-in.
  */
 public record FrontEndSettings(
         InetSocketAddress address,
@@ -82,7 +81,7 @@ public record FrontEndSettings(
         ResponsePorts responsePorts,
         MetricsSettings metrics,
         JwtSettings jwt,
-        RegistrySettings registries) {
+        FrontExtension extension) {
     public static final String INGRESS = "berth.cluster.ingress";
     public static final String KEY = "berth.front.key";
     public static final String ACCESS = "berth.front.access";
@@ -195,7 +194,7 @@ public record FrontEndSettings(
                         ResponsePorts.read(properties),
                         MetricsSettings.read(properties, METRICS_ADDRESS),
                         JwtSettings.read(properties),
-                        RegistrySettings.read(properties));
+                        FrontExtension.installed().configured(properties));
         // Others use these keys, and reading them makes them known.
         SelfRestart.isSupervised(properties);
         RelaySetting.read(properties);

@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 
 /** An HTTP method and path pattern, with its handler and access rules. */
 public final class Endpoint {
-    static final String LAMBDA = "lambda";
-    static final String TARGET = "X-Amz-Target";
+    public static final String LAMBDA = "lambda";
+    public static final String TARGET = "X-Amz-Target";
 
     private static final String ANY = "*";
 
@@ -121,7 +121,7 @@ public final class Endpoint {
         return this;
     }
 
-    boolean hasTarget() {
+    public boolean hasTarget() {
         return target != null;
     }
 
@@ -165,7 +165,7 @@ public final class Endpoint {
         return isForHosts;
     }
 
-    boolean isKnown() {
+    public boolean isKnown() {
         return isKnown;
     }
 

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.FunctionName;
 import io.berth.catalog.ChangeRejected;
 import io.berth.catalog.VersionInUse;
-import io.berth.code.LayerName;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.json.Json;
@@ -72,9 +71,7 @@ public final class LambdaError extends RuntimeException {
             };
         }
         if (error instanceof UserError) {
-            return error.getCause() instanceof LayerName.Foreign
-                    ? denied(message)
-                    : invalidParameter(message);
+            return invalidParameter(message);
         }
         return error instanceof final LambdaError own ? own : null;
     }

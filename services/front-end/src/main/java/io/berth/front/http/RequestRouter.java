@@ -96,9 +96,11 @@ final class RequestRouter {
 
     private CompletableFuture<String> admitToRoute(final Request request) {
         // This comes before authentication, whose errors another service's SDK could not read.
-        final OtherService other = request.route().isInvocation() ? null : OtherService.of(request);
-        if (other != null) {
-            return CompletableFuture.failedFuture(refuse(request, other));
+        final Misdirections others = routes.misdirections();
+        final LambdaError refusal =
+                others == null || request.route().isInvocation() ? null : others.refusalOf(request);
+        if (refusal != null) {
+            return CompletableFuture.failedFuture(logged(request, refusal));
         }
         final String tenant = gate.admit(request);
         if (requiresTls && !request.hasTls() && request.route().needsTls()) {
@@ -116,21 +118,21 @@ final class RequestRouter {
     /** Returns the error for a request whose admission check failed. */
     LambdaError refusalOf(final Request request, final Throwable failure) {
         final LambdaError error = errorOf(request, failure);
-        // A function URL takes any request, but one that does not exist may be a bucket named
-        // "url". Likewise, a host that does not exist may be a bucket with a dot in its name.
-        return request.route().isInvocation()
-                        && (error.status() == 403 || error.status() == 404)
-                        && OtherService.isSignedForS3(request)
-                ? refuse(request, OtherService.S3)
-                : error;
+        final Misdirections others = routes.misdirections();
+        final boolean isMissing = error.status() == 403 || error.status() == 404;
+        final LambdaError refusal =
+                others != null && isMissing && request.route().isInvocation()
+                        ? others.refusalOfMissing(request)
+                        : null;
+        return refusal == null ? error : logged(request, refusal);
     }
 
-    private LambdaError refuse(final Request request, final OtherService other) {
+    private LambdaError logged(final Request request, final LambdaError refusal) {
         // SDKs show only the status of a response to HEAD, so the log has to give the reason.
         if (request.method().equals("HEAD") && misdirected.admits("")) {
-            log.accept("HEAD from " + request.sourceIp() + " got 400: " + other.message());
+            log.accept("HEAD from " + request.sourceIp() + " got 400: " + refusal.getMessage());
         }
-        return other.refusal(request);
+        return refusal;
     }
 
     /**

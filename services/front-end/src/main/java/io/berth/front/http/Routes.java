@@ -36,8 +36,12 @@ public final class Routes {
     private Predicate<Request> isForHost = request -> false;
     private Function<Request, CompletableFuture<Boolean>> isUnowned;
     private Endpoint forHosts;
+    private Misdirections misdirections;
     private final Endpoint unknown =
-            new Endpoint("*", "/*", Routes::refuse).open().forUnknown().admittedBy(Routes::refuse);
+            new Endpoint("*", "/*", Routes::refuseUnknown)
+                    .open()
+                    .forUnknown()
+                    .admittedBy(Routes::refuseUnknown);
 
     public Routes() {
         blocking = new TenantPool("berth-front-blocking", BLOCKING_THREADS)::of;
@@ -54,6 +58,7 @@ public final class Routes {
         isForHost = original.isForHost;
         isUnowned = original.isUnowned;
         forHosts = original.forHosts;
+        misdirections = original.misdirections;
     }
 
     /**
@@ -92,6 +97,15 @@ public final class Routes {
         isUnowned = hasNoOwner;
         forHosts = new Endpoint("*", "/*", handler).forHosts();
         return forHosts;
+    }
+
+    public void refuse(final Misdirections recognised) {
+        misdirections = recognised;
+    }
+
+    /** Returns null if every request counts as one for this server. */
+    Misdirections misdirections() {
+        return misdirections;
     }
 
     /** Like {@link #add}, for a handler that blocks. */
@@ -144,7 +158,7 @@ public final class Routes {
         return unknown;
     }
 
-    private static <T> CompletableFuture<T> refuse(final Request request) {
+    private static <T> CompletableFuture<T> refuseUnknown(final Request request) {
         throw new LambdaError(
                 404,
                 "UnknownOperationException",

@@ -5,6 +5,7 @@ import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlJson;
 import io.berth.control.NodeHealth;
+import io.berth.control.front.FrontEndHealth;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collection;
@@ -75,6 +76,17 @@ final class NodeSurvey {
             return ControlJson.read(in.readNBytes(ControlJson.MAX_BYTES), NodeHealth.class);
         } catch (final IOException silent) {
             return null;
+        }
+    }
+
+    /** Returns the tenant's front ends, or none if no leader responds. */
+    List<FrontEndHealth> frontEnds(final String tenant) {
+        final String request = ControlChannel.request(FrontEndHealth.PATH, "tenant", tenant);
+        try {
+            return List.of(
+                    ControlJson.read(nodes.ask(request, null, LIMIT_MS), FrontEndHealth[].class));
+        } catch (final IOException withoutLeader) {
+            return List.of();
         }
     }
 }

@@ -1,25 +1,24 @@
 package io.berth.front.page;
 
 import io.berth.catalog.SiteCatalog;
-import io.berth.catalog.TenantStorage;
 import io.berth.concurrent.TenantPool;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlJson;
 import io.berth.control.RecentCalls;
 import io.berth.control.activity.ActivityQuery;
+import io.berth.control.front.FrontEndHealth;
 import io.berth.front.host.Hosts;
-import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.json.Json;
-import io.berth.logs.LogPage;
-import io.berth.logs.LogQuery;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Serves the web console. The tenant always comes from the user's key, never a parameter. */
@@ -30,24 +29,27 @@ public final class PageRoutes {
     private final AnyNode nodes;
     private final Function<String, List<String>> names;
     private final NodeSurvey survey;
-    private final ServiceSurvey services;
-    private final ApplicationList applications;
+    private final StoreMembers members;
     private final SiteCatalog sites;
     private final Hosts hosts;
 
     // Separate pools, so that an unresponsive worker delays neither overviews nor deployments.
     private final TenantPool forNodes = new TenantPool("berth-front-page", THREADS);
     private final TenantPool forWorkers = new TenantPool("berth-front-activity", THREADS);
-    private final TenantPool forLogs = new TenantPool("berth-front-logs", THREADS);
 
-    /** The fields of a {@link LogQuery} that the web console supplies. */
-    record Wanted(String function, String call, Map<String, Long> cursor) {}
+    /** Lists the members of the event store for a tenant, as JSON. It may block. */
+    public interface StoreMembers {
+        List<?> of(String tenant) throws IOException;
+    }
+
+    /** The event store's members and a tenant's front ends, without their addresses. */
+    record Services(List<?> members, List<FrontEndHealth> frontEnds) {}
 
     /** {@code names} lists all functions of a tenant; it may block. */
     public PageRoutes(
             final AnyNode nodes,
             final Function<String, List<String>> names,
-            final TenantStorage storage,
+            final StoreMembers members,
             final SiteCatalog sites,
             final Hosts hosts) {
         this.sites = sites;
@@ -55,8 +57,7 @@ public final class PageRoutes {
         this.names = names;
         this.nodes = nodes;
         survey = new NodeSurvey(nodes);
-        services = new ServiceSurvey(nodes);
-        applications = new ApplicationList(storage);
+        this.members = members;
     }
 
     public void addTo(final Routes routes) {
@@ -72,15 +73,11 @@ public final class PageRoutes {
                 routes,
                 "/page/services",
                 forWorkers,
-                (tenant, any) -> Json.bytes(services.ask(tenant)));
-        share(
-                routes,
-                "/page/applications",
-                forNodes,
-                (tenant, any) -> Json.bytes(applications.read(tenant)));
+                (tenant, any) ->
+                        Json.bytes(new Services(members.of(tenant), survey.frontEnds(tenant))));
         share(routes, "/page/activity", forWorkers, this::activity);
         routes.addBlocking("GET", "/page/sites", forNodes::of, this::sites).forPage();
-        routes.addBlocking("POST", "/page/logs", forLogs::of, this::logs).forPage();
+
         routes.addWithOwnThread("GET", "/", request -> PageFiles.get("index.html")).open();
         routes.addWithOwnThread(
                         "GET",
@@ -91,6 +88,18 @@ public final class PageRoutes {
                 .open();
         routes.addWithOwnThread(
                         "GET", "/page/{file}", request -> PageFiles.get(request.parameter("file")))
+                .open();
+    }
+
+    /** Makes the console show the platform's views. Call it before {@link #addTo}. */
+    public static void announcePlatform(final Routes routes) {
+        final byte[] script = "export const hasPlatform = true;\n".getBytes(StandardCharsets.UTF_8);
+        routes.add(
+                        "GET",
+                        "/page/platform.js",
+                        request ->
+                                CompletableFuture.completedFuture(
+                                        PageFiles.respond("text/javascript", script)))
                 .open();
     }
 
@@ -134,34 +143,6 @@ public final class PageRoutes {
                                     site -> hosts.urlsOf(request, tenant, site))));
         } catch (final IOException ex) {
             throw SharedQuery.errorOf(ex);
-        }
-    }
-
-    private Response logs(final Request request) {
-        final Wanted wanted = wanted(request);
-        final LogFilter filter = new LogFilter(request.query("text"), request.query("level"));
-        final LogQuery query =
-                new LogQuery(
-                        request.tenant(),
-                        wanted.function(),
-                        wanted.call(),
-                        0,
-                        wanted.cursor(),
-                        filter.linesToRead());
-        try {
-            final byte[] page = nodes.ask(LogQuery.PATH, Json.bytes(query), LogQuery.LIMIT_MS);
-            return SharedQuery.respond(
-                    Json.bytes(filter.apply(ControlJson.read(page, LogPage.class))));
-        } catch (final IOException ex) {
-            throw SharedQuery.errorOf(ex);
-        }
-    }
-
-    private static Wanted wanted(final Request request) {
-        try {
-            return ControlJson.read(request.body(), Wanted.class);
-        } catch (final IOException ex) {
-            throw LambdaError.invalidContent("The body must have function, call and cursor.");
         }
     }
 }

@@ -19,11 +19,11 @@ import java.util.concurrent.TimeUnit;
  * function}. The tenant's users share each response for a moment, so more browsers cause no more
  * work.
  */
-final class SharedQuery implements Routes.Handler {
+public final class SharedQuery implements Routes.Handler {
     private static final long FRESH_MS = 800;
 
     /** Returns JSON. It may block. {@code function} is empty if the request names none. */
-    interface Source {
+    public interface Source {
         byte[] ask(String tenant, String function) throws IOException;
     }
 
@@ -33,7 +33,7 @@ final class SharedQuery implements Routes.Handler {
     private final TenantPool threads;
     private final Source source;
 
-    SharedQuery(final TenantPool threads, final Source source) {
+    public SharedQuery(final TenantPool threads, final Source source) {
         this.threads = threads;
         this.source = source;
     }
@@ -69,19 +69,18 @@ final class SharedQuery implements Routes.Handler {
     /**
      * Turns the failure of a request to the nodes into an error that names none of their addresses.
      */
-    static LambdaError errorOf(final IOException failure) {
+    public static LambdaError errorOf(final IOException failure) {
         if (failure instanceof ControlException no) {
             return no.status() == ControlException.NOT_FOUND
                     ? LambdaError.notFound("There is " + no.getMessage() + ".")
-                    : LambdaError.denied(
-                            "This front end's key is not an owner of your tenant, or the nodes run an older release.");
+                    : LambdaError.denied("This front end's key is not an owner of your tenant.");
         }
         return LambdaError.service(
                 "The cluster does not respond: it has no leader, is too busy, or can't be"
                         + " reached over TCP.");
     }
 
-    static Response respond(final byte[] json) {
+    public static Response respond(final byte[] json) {
         return Response.of(200, Response.JSON, json).header("Cache-Control", "no-store");
     }
 }

@@ -1,5 +1,7 @@
 // What the console asks of its front end. The types mirror the responses of the routes in Java.
 
+import { hasPlatform } from "./platform.js";
+
 /**
  * @typedef {{leader: number, term: number, nodes: number, timeMs: number, tenant: Tenant}} Overview
  * @typedef {{name: string, inFlight: number, limit: number, reserved: number, queued: number,
@@ -19,7 +21,7 @@
  *   sandboxes: Record<string, number>, functions: Record<string, number>, cpu?: CpuFigures,
  *   booked?: number}} WorkerUse
  * @typedef {{cores: number, available: number, demand: number, slow: boolean,
- *   faulty: boolean}} CpuFigures in millicores; a leader of release 0.2 sends none
+ *   faulty: boolean}} CpuFigures in millicores
  * @typedef {{timeMs: number, worker: string, function: string, requestId: string, level: string,
  *   shown: string[]}} LogLine
  * @typedef {{function: string, call: string, text: string, level: string,
@@ -259,13 +261,13 @@ export function readServices() {
 }
 
 /** @returns {Promise<{applications: Application[]}>} */
-export function readApplications() {
-  return read("applications");
+export async function readApplications() {
+  return hasPlatform ? read("applications") : { applications: [] };
 }
 
 /** @returns {Promise<{isCut: boolean, schedules: Schedule[], mappings: Mapping[]}>} */
-export function readTriggers() {
-  return read("triggers");
+export async function readTriggers() {
+  return hasPlatform ? read("triggers") : { isCut: false, schedules: [], mappings: [] };
 }
 
 /**
@@ -320,8 +322,8 @@ export function readLogs({ text, level, ...body }) {
 }
 
 /** @returns {Promise<Events>} */
-export function readEvents() {
-  return read("events");
+export async function readEvents() {
+  return hasPlatform ? read("events") : { hasStore: false, isCut: false, queues: [] };
 }
 
 /**

@@ -15,6 +15,7 @@ import { closeLogs } from "./logs.js";
 import { showMonitor } from "./monitor.js";
 import { showNodes, summaryOfNodes } from "./nodes.js";
 import { current, forget, linkTo } from "./place.js";
+import { hasPlatform } from "./platform.js";
 import {
   problemsOfApplications,
   problemsOfCluster,
@@ -40,6 +41,9 @@ const VIEWS = new Map([
   ["usage", "Usage"],
   ["cluster", "Cluster"],
 ]);
+if (!hasPlatform) {
+  ["applications", "events", "usage"].forEach((view) => VIEWS.delete(view));
+}
 
 /** @type {Reading<Overview>} */
 let last = { failure: "", status: 0, seenAtMs: 0 };

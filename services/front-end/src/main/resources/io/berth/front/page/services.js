@@ -6,6 +6,7 @@ import { fill, find } from "./dom.js";
 import { noteOn } from "./feed.js";
 import { total } from "./figures.js";
 import { counted, number } from "./format.js";
+import { hasPlatform } from "./platform.js";
 import { events, services } from "./sources.js";
 import { Table } from "./table.js";
 
@@ -60,6 +61,7 @@ export function showServices() {
   memberTable.show(members);
   // Several front ends may share a key.
   frontEndTable.show(frontEnds.map((one, i) => ({ ...one, keyName: one.name, name: String(i) })));
+  find("#members").hidden = !hasPlatform;
   find("#no-members").hidden = !reading.value || members.length > 0;
   fill({
     "#member-note": noteOn(reading) || (members.length > 0 ? backlog() : ""),

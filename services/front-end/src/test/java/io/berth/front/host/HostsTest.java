@@ -252,19 +252,6 @@ class HostsTest implements Authenticator {
     }
 
     @Test
-    void shouldNotTellAnS3ClientThatItsObjectIsMissing() throws IOException {
-        final Peer.Answer answer =
-                front.served.ask(
-                        "GET /key",
-                        "",
-                        "Host: my.bucket.localhost",
-                        "Authorization: AWS4-HMAC-SHA256 Credential=K/20260101/us-east-1/s3/aws4_request, SignedHeaders=host, Signature=0");
-        assertEquals(
-                "400 application/xml",
-                answer.status() + " " + answer.headers().get("Content-Type"));
-    }
-
-    @Test
     void shouldNotLetACallerPoseAsAProxy() throws IOException {
         for (final String target : List.of("web.shop.localhost/", "localhost" + URL)) {
             front.served.ask(

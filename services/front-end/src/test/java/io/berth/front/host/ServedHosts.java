@@ -48,7 +48,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A front end with tenants' hosts, whose functions return what a test tells them to. */
-final class ServedHosts implements Invoker, AutoCloseable {
+public final class ServedHosts implements Invoker, AutoCloseable {
     static final UrlSettings PUBLIC_URL = new UrlSettings(true, false, null);
 
     final List<Invocation> calls = new CopyOnWriteArrayList<>();
@@ -62,7 +62,8 @@ final class ServedHosts implements Invoker, AutoCloseable {
     final AtomicInteger tenantLists = new AtomicInteger();
     final Tenants tenants = new Tenants(this::listTenants, LeaderWatch.OFF);
     volatile boolean isClusterDown;
-    final Served served;
+    public final Routes routes = new Routes();
+    public final Served served;
     private final Map<String, HostContent> contents = new ConcurrentHashMap<>();
     private final Lookups<TenantHost, HostContent> lookups =
             new Lookups<>(
@@ -75,7 +76,7 @@ final class ServedHosts implements Invoker, AutoCloseable {
                                             + (host.label() == null ? host.name() : host.label())),
                     LeaderWatch.OFF);
 
-    ServedHosts(final Hosts hosts, final Authenticator gate) throws IOException {
+    public ServedHosts(final Hosts hosts, final Authenticator gate) throws IOException {
         this(hosts, gate, server -> {});
     }
 
@@ -90,7 +91,7 @@ final class ServedHosts implements Invoker, AutoCloseable {
             final Consumer<HttpServer> setUp,
             final TokenVerifier tokens)
             throws IOException {
-        final Routes routes = new Routes();
+
         routes.add(
                         "GET",
                         "/api",

@@ -21,7 +21,7 @@ public final class Served implements AutoCloseable {
     public static final HttpLimits ROOMY =
             new HttpLimits(100, 64 << 20, TimeUnit.MINUTES.toNanos(5));
 
-    final List<String> log = new CopyOnWriteArrayList<>();
+    public final List<String> log = new CopyOnWriteArrayList<>();
     final HttpServer server;
     private final List<Peer> peers = new ArrayList<>();
     private final int port;

@@ -15,6 +15,7 @@ import io.berth.config.LocalUsers;
 import io.berth.config.ResponsePorts;
 import io.berth.front.FrontEnd;
 import io.berth.front.FrontEndSettings;
+import io.berth.front.FrontExtension;
 import io.berth.front.access.AccessKeys;
 import io.berth.front.access.ServerCertificate;
 import io.berth.front.host.Hosts;
@@ -22,7 +23,6 @@ import io.berth.front.jwt.JwtSettings;
 import io.berth.front.tls.FrontTlsSettings;
 import io.berth.front.trace.TraceSettings;
 import io.berth.front.warmup.FrontCallPath;
-import io.berth.image.RegistrySettings;
 import io.berth.metrics.MetricsServer;
 import io.berth.metrics.MetricsSettings;
 import io.berth.testing.Eventually;
@@ -353,7 +353,7 @@ class TlsTest implements Chunks {
                 ResponsePorts.EPHEMERAL,
                 MetricsSettings.OFF,
                 JwtSettings.NONE,
-                RegistrySettings.NONE);
+                FrontExtension.installed());
     }
 
     private static void awaitMetrics(

@@ -1,0 +1,127 @@
+package io.berth.front.directory;
+
+import io.berth.aws.FunctionName;
+import io.berth.catalog.Catalog;
+import io.berth.catalog.SiteCatalog;
+import io.berth.catalog.StoredFunction;
+import io.berth.catalog.StoredFunction.Recursion;
+import io.berth.catalog.StoredUrl;
+import io.berth.client.AdminClient;
+import io.berth.client.FunctionInfo;
+import io.berth.client.TenantInfo;
+import io.berth.front.host.HostContent;
+import io.berth.front.host.TenantHost;
+import io.berth.front.host.Tenants;
+import io.berth.front.invoke.RecursionPolicies;
+import io.berth.front.lookup.LeaderWatch;
+import io.berth.front.lookup.Lookups;
+import io.berth.front.url.UrlDirectory;
+import io.berth.front.url.UrlSettings;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** What calls need to know of the cluster. It connects only on the first request. Thread-safe. */
+public final class FunctionDirectory {
+    private final Catalog catalog;
+    private final UrlDirectory urls;
+    private final SiteCatalog sites;
+    private final Lookups<TenantHost, HostContent> hosts;
+    private final Tenants tenants;
+    private final RecursionPolicies recursion;
+    private final FunctionPages lists;
+
+    public FunctionDirectory(final Catalog catalog, final LeaderWatch leader) {
+        urls = new UrlDirectory(this::findUrl, leader);
+        this.catalog = catalog;
+        catalog.onChange(this::forget);
+        lists = new FunctionPages(catalog);
+        recursion = new RecursionPolicies(this::recursionOf, leader);
+        sites = new SiteCatalog(catalog.storage, true);
+        tenants = new Tenants(this::tenantNames, leader);
+        hosts =
+                new Lookups<>(
+                        "hosts",
+                        TenantHost::tenant,
+                        new HostFinder(catalog, lists, sites, leader)::find,
+                        leader);
+    }
+
+    private void forget(final FunctionName function) {
+        urls.forget(function);
+        hosts.forget(host -> host.tenant().equals(function.tenant()));
+    }
+
+    /** Brings all that calls depend on up to date; see {@link Lookups#refresh}. */
+    public void refresh() {
+        tenants.refresh();
+        hosts.refresh();
+        urls.refresh();
+        recursion.refresh();
+    }
+
+    /** Returns the tenants' sites. */
+    public SiteCatalog sites() {
+        return sites;
+    }
+
+    private Set<String> tenantNames() {
+        return catalog.admin.ask(AdminClient::listTenants).stream()
+                .map(TenantInfo::name)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the cluster's tenants. */
+    public Tenants tenants() {
+        return tenants;
+    }
+
+    /** Returns what each host serves. */
+    public Lookups<TenantHost, HostContent> hosts() {
+        return hosts;
+    }
+
+    /** Returns the directory of function URLs. */
+    public UrlDirectory urls() {
+        return urls;
+    }
+
+    /** Returns the functions' settings for recursive loops. */
+    public RecursionPolicies recursion() {
+        return recursion;
+    }
+
+    public FunctionPages functions() {
+        return lists;
+    }
+
+    private UrlDirectory.Entry findUrl(final FunctionName function) {
+        return entryOf(catalog, catalog.read(function));
+    }
+
+    /** Returns the ID and settings of the function's URL, or null if it has no URL. */
+    static UrlDirectory.Entry entryOf(final Catalog catalog, final StoredFunction function) {
+        final StoredUrl url = function.url();
+        return url.exists()
+                ? new UrlDirectory.Entry(
+                        url.id(),
+                        new UrlSettings(
+                                url.isPublic(),
+                                url.isStreamed(),
+                                url.cors(),
+                                takesHttp(catalog, function),
+                                url.lacksPermission()))
+                : null;
+    }
+
+    private static boolean takesHttp(final Catalog catalog, final StoredFunction function) {
+        final FunctionInfo latest = catalog.find(function.name().withQualifier(null));
+        return latest != null && latest.settings().takesHttp();
+    }
+
+    /** Asks the cluster whether the function may run in a loop. Blocks. */
+    public Recursion recursionOf(final FunctionName name) {
+        final StoredFunction function = catalog.read(name).existing();
+        return function.recursion(
+                () -> catalog.files.manifest(catalog.describe(function).settings()));
+    }
+}

@@ -1,0 +1,2 @@
+/** Asks the cluster for the functions, URLs and sites on which calls depend. */
+package io.berth.front.directory;
