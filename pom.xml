@@ -45,6 +45,7 @@
     <module>services/relay</module>
     <module>proof/test-cluster</module>
     <module>ops-scripts</module>
+    <module>lambda/commands</module>
     <module>proof/history</module>
     <module>proof/simulation</module>
     <module>proof/benchmarks</module>
@@ -155,6 +156,7 @@
       <dependency><groupId>io.berth</groupId><artifactId>event-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>ops-scripts</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>lambda-commands</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>benchmarks</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>drills</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>${agrona.version}</version></dependency>

@@ -17,14 +17,9 @@
     <dependency><groupId>io.berth</groupId><artifactId>cluster-node</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>worker</artifactId></dependency>
-    <dependency><groupId>io.berth</groupId><artifactId>runtimes</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>front-end</artifactId></dependency>
-    <dependency><groupId>io.berth</groupId><artifactId>lambda-api</artifactId></dependency>
-    <dependency><groupId>io.berth</groupId><artifactId>event-store</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>registry</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>relay</artifactId></dependency>
-    <dependency><groupId>io.berth</groupId><artifactId>builds</artifactId></dependency>
-    <dependency><groupId>io.berth</groupId><artifactId>deployments</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>

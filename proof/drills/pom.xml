@@ -17,6 +17,7 @@
 
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>ops-scripts</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>lambda-commands</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>history</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>simulation</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>benchmarks</artifactId></dependency>

@@ -9,8 +9,6 @@ import io.berth.errors.UserError;
 import io.berth.ops.access.AccessKeysCommand;
 import io.berth.ops.access.CertificatesCommand;
 import io.berth.ops.access.DomainsCommand;
-import io.berth.ops.apps.AppsCommand;
-import io.berth.ops.apps.DeployCommand;
 import io.berth.ops.backups.BackupsCommand;
 import io.berth.ops.cli.DurationConverter;
 import io.berth.ops.cli.HelpCommand;
@@ -26,29 +24,19 @@ import io.berth.ops.command.FunctionsCommand;
 import io.berth.ops.command.InvocationsCommand;
 import io.berth.ops.command.InvokeCommand;
 import io.berth.ops.command.KeysCommand;
-import io.berth.ops.command.LogsCommand;
 import io.berth.ops.command.NodeCommand;
 import io.berth.ops.command.PolicyCommand;
-import io.berth.ops.command.RunCommand;
 import io.berth.ops.command.ServersCommand;
 import io.berth.ops.command.TenantsCommand;
 import io.berth.ops.command.TopCommand;
 import io.berth.ops.command.WorkerCommand;
 import io.berth.ops.command.WorkersCommand;
 import io.berth.ops.command.ZonesCommand;
-import io.berth.ops.events.BrokersCommand;
-import io.berth.ops.events.EventsCommand;
-import io.berth.ops.events.MappingsCommand;
-import io.berth.ops.events.SchedulesCommand;
-import io.berth.ops.events.UsageCommand;
 import io.berth.ops.join.InitHostCommand;
 import io.berth.ops.join.JoinHostCommand;
 import io.berth.ops.join.LeaveHostCommand;
 import io.berth.ops.join.TokenCommand;
-import io.berth.ops.layers.LayersCommand;
 import io.berth.ops.routes.RoutesCommand;
-import io.berth.ops.runtimes.RuntimesCommand;
-import io.berth.ops.secrets.SecretsCommand;
 import io.berth.transport.DriverStartException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -73,14 +61,8 @@ import picocli.CommandLine.ParseResult;
                 "Runs AWS Lambda functions on your own servers, behind a replicated load balancer.",
         footer = "%nRun 'berth COMMAND --help' for a command's options and examples.")
 @Subcommands({
-    RunCommand.class,
-    DeployCommand.class,
-    AppsCommand.class,
     ClusterCommand.class,
     FunctionsCommand.class,
-    LayersCommand.class,
-    RuntimesCommand.class,
-    SecretsCommand.class,
     RoutesCommand.class,
     ServersCommand.class,
     TenantsCommand.class,
@@ -94,15 +76,9 @@ import picocli.CommandLine.ParseResult;
     BackupsCommand.class,
     InvocationsCommand.class,
     InvokeCommand.class,
-    EventsCommand.class,
-    SchedulesCommand.class,
-    MappingsCommand.class,
-    BrokersCommand.class,
-    LogsCommand.class,
     AuditCommand.class,
     ExplainCommand.class,
     TopCommand.class,
-    UsageCommand.class,
     InitHostCommand.class,
     JoinHostCommand.class,
     LeaveHostCommand.class,
@@ -196,7 +172,9 @@ public final class BerthCommand {
         }
         final CommandLine command = failure.getCommandLine();
         err.println("berth: " + UsageErrors.describe(failure));
-        err.println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
+        if (UsageErrors.missingPlatform(failure).isEmpty()) {
+            err.println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
+        }
         return WRONG_USE;
     }
 

@@ -3,6 +3,7 @@ package io.berth.ops;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.Subcommands;
 import io.berth.ops.command.CompletionCommand;
+import io.berth.ops.command.Platform;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -37,8 +38,12 @@ final class CommandTree {
         final List<Class<?>> commands = new ArrayList<>(List.of(within.value()));
         final String word = level < words.length ? words[level] : "";
         Class<?> named = find(commands, word);
-        if (type == BerthCommand.class && needsAll(named)) {
+        if (needsAll(named)) {
             // Service discovery is slow, so it runs only when these commands may be needed.
+            commands.addAll(commands.size() - 1, Platform.INSTALLED.commandsOf(nameOf(type)));
+            named = find(commands, word);
+        }
+        if (type == BerthCommand.class && needsAll(named)) {
             addProofCommands(commands);
             named = find(commands, word);
         }

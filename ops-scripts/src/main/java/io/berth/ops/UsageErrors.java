@@ -6,9 +6,11 @@ import io.berth.text.PlainText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -16,6 +18,22 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Handles a command line that does not parse: finds its other meaning, or explains the error. */
 final class UsageErrors {
+    /** Each line has a command, and the subcommands or options that the platform adds to it. */
+    private static final String OF_PLATFORM =
+            """
+            berth: run deploy apps layers runtimes secrets events schedules mappings brokers logs usage
+            berth cluster start: --registry --registry-origin
+            berth functions: rollout
+            berth functions create: CODE
+            berth functions set: CODE
+            berth functions update: CODE
+            berth invoke: --async --delay --idempotency-key
+            berth worker: build-guest
+            """
+                    .replace(
+                            "CODE",
+                            "--code --image --entrypoint --command --workdir --runtime --env --env-file --secret --unset-env --isolated --dead-letter-queue --tenant-isolation --layer --architecture --ephemeral-storage --log-format --log-level --system-log-level --log-group");
+
     private UsageErrors() {}
 
     /**
@@ -70,8 +88,41 @@ final class UsageErrors {
                         describe(new UnmatchedArgumentException(command, parsed.unmatched())));
     }
 
+    /** Returns the refusal of a command or option that only the platform has. */
+    static Optional<String> missingPlatform(final ParameterException failure) {
+        if (!(failure instanceof UnmatchedArgumentException unmatched)) {
+            return Optional.empty();
+        }
+        final CommandSpec command = failure.getCommandLine().getCommandSpec();
+
+        return unmatched.getUnmatched().stream()
+                .limit(1)
+                .map(word -> word.split("=", 2)[0])
+                .filter(
+                        word ->
+                                !command.subcommands().containsKey(word)
+                                        && !command.optionsMap().containsKey(word))
+                .map(word -> command.qualifiedName() + " " + word)
+                .filter(words -> ofPlatform().anyMatch(words::equals))
+                .map(words -> Errors.needsPlatform("'" + words + "'"))
+                .findFirst();
+    }
+
+    /** Returns each command and option of the platform, such as {@code berth invoke --async}. */
+    static Stream<String> ofPlatform() {
+        return OF_PLATFORM
+                .lines()
+                .map(line -> line.split(": "))
+                .flatMap(
+                        parts -> Stream.of(parts[1].split(" ")).map(word -> parts[0] + " " + word));
+    }
+
     /** Returns one line that names the mistake and, where possible, what was probably meant. */
     static String describe(final ParameterException failure) {
+        return missingPlatform(failure).orElseGet(() -> mistake(failure));
+    }
+
+    private static String mistake(final ParameterException failure) {
         final CommandLine command = failure.getCommandLine();
         if (!(failure instanceof UnmatchedArgumentException unmatched)
                 || unmatched.getUnmatched().isEmpty()) {

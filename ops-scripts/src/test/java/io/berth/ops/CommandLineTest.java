@@ -8,13 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.berth.ops.install.MemberSettings;
 import io.berth.testing.Output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +79,32 @@ class CommandLineTest {
         assertEquals("", run("cluster status --help").exits(0).err());
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "deploy",
+                "run hello.py",
+                "events list --json",
+                "functions rollout f live 2",
+                "functions create f --code .",
+                "functions set f --env=A=1",
+                "invoke f --async",
+                "cluster start --dir DIR/c --registry r",
+                "cluster start --dir DIR/c --event-members 1",
+                "worker build-guest",
+                "worker join w --nodes 127.0.0.1 --isolation runc --config DIR/w --data DIR"
+            })
+    void shouldNameThePackageThatHasThePlatform(final String line) {
+        run(line).failsInOneLine(2, "install the package 'berth'");
+    }
+
+    @Test
+    void shouldSetUpANodeWithoutAnEventStoreMember() {
+        run("node init --open --nodes 127.0.0.1 --config DIR/node.properties --data DIR/data").ok();
+
+        assertFalse(Files.exists(MemberSettings.fileFor(directory.resolve("node.properties"))));
+    }
+
     @Test
     void shouldShowEveryCommandInAGroup() {
         final String out = run("--help").ok();
@@ -106,21 +131,6 @@ class CommandLineTest {
                         .map(out::indexOf)
                         .toList();
         assertEquals(places.stream().filter(place -> place > 0).sorted().toList(), places, out);
-    }
-
-    @Tag("long")
-    @Test
-    void shouldParseEveryExample() {
-        for (final String example : HelpPage.EXAMPLES.lines().toList()) {
-            final String[] words =
-                    Pattern.compile("'[^']*'|\\S+")
-                            .matcher(example)
-                            .results()
-                            .skip(1)
-                            .map(word -> word.group())
-                            .toArray(String[]::new);
-            BerthCommand.commandLine(System.out, System.err).parseArgs(words);
-        }
     }
 
     @Test

@@ -3,9 +3,8 @@ package io.berth.ops.backups;
 import io.berth.authority.MasterKey;
 import io.berth.authority.MasterKeyFile;
 import io.berth.errors.UserError;
-import io.berth.events.Broker;
 import io.berth.ops.cli.Checks;
-import io.berth.ops.events.BrokerSecrets;
+import io.berth.ops.cli.SecretsFile;
 import io.berth.registry.backup.BackupLocation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,8 +63,9 @@ public final class LocationOptions {
         Checks.check(
                 secrets != null,
                 "a bucket needs --secrets FILE, with the lines aws_access_key_id=... and aws_secret_access_key=...");
-        final Map<String, String> login = BrokerSecrets.read(secrets, Broker.Kind.SQS);
-        return new BackupLocation.Login(login.get(Broker.KEY_ID), login.get(Broker.SECRET_KEY));
+        final Map<String, String> login = SecretsFile.accessKey(secrets);
+        return new BackupLocation.Login(
+                login.get(SecretsFile.KEY_ID), login.get(SecretsFile.SECRET_KEY));
     }
 
     /** Reads a master key that an option names. */

@@ -3,7 +3,6 @@ package io.berth.ops.cli;
 import io.berth.client.ClusterHandle;
 import io.berth.control.AnyNode;
 import io.berth.errors.UserError;
-import io.berth.events.EventClient;
 import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.ops.admin.AdminSession;
@@ -192,13 +191,6 @@ public class ConnectOptions {
 
     public AdminSession connect() {
         return AdminSession.connect(handle(), timeout);
-    }
-
-    /** Returns a client of the event store. An unusable key file fails here. */
-    public EventClient events() {
-        final ClusterHandle cluster = handle();
-        Checks.valid(cluster::identity);
-        return new EventClient(cluster, timeout);
     }
 
     /** Returns a client of the nodes' control services. An unusable key file fails here. */

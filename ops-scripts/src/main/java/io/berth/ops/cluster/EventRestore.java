@@ -3,6 +3,7 @@ package io.berth.ops.cluster;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
 import io.berth.node.repair.LogEnd;
+import io.berth.ops.install.EventStoreTools;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.NodeFiles;
@@ -114,9 +115,13 @@ public final class EventRestore {
     public void requireStore(final boolean exists, final String remedy) {
         if (replacesStore() && !exists) {
             throw new UserError(
-                    "the backup has events and schedules, but there is no event store here: add one with '"
-                            + remedy
-                            + "', or give --without-events");
+                    EventStoreTools.INSTALLED.isPresent()
+                            ? "the backup has events and schedules, but there is no event store here: add one with '"
+                                    + remedy
+                                    + "', or give --without-events"
+                            : Errors.needsPlatform(
+                                            "restoring the events and schedules in this backup")
+                                    + ", or give --without-events");
         }
     }
 

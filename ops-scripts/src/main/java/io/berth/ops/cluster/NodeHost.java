@@ -6,7 +6,6 @@ import io.berth.control.EventStoreAddress;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
-import io.berth.events.member.EventStoreSettings;
 import io.berth.node.FailedEntryFile;
 import io.berth.node.member.Membership;
 import io.berth.node.member.NodeConfiguration;
@@ -15,6 +14,7 @@ import io.berth.node.member.NodeStartException;
 import io.berth.node.member.SkipProperty;
 import io.berth.node.roster.HostRoster;
 import io.berth.node.storage.EpochFiles;
+import io.berth.ops.install.EventStoreTools;
 import io.berth.ops.install.MemberSettings;
 import io.berth.ops.local.NodeFiles;
 import io.berth.registry.restore.KeyCheck;
@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,6 +47,7 @@ public final class NodeHost {
 
     private final Path file;
     private final NodeConfiguration node;
+    private final Function<Path, NodeConfiguration> members;
     private final Consumer<String> lines;
 
     private interface Work<T> {
@@ -53,12 +55,21 @@ public final class NodeHost {
     }
 
     public NodeHost(final Path file, final Consumer<String> lines) {
+        this(file, lines, MemberSettings::load);
+    }
+
+    /** {@code members} loads the settings of an event store member. */
+    NodeHost(
+            final Path file,
+            final Consumer<String> lines,
+            final Function<Path, NodeConfiguration> members) {
+        this.members = members;
         this.file = file.toAbsolutePath();
         this.lines = lines;
         try {
             node = NodeConfiguration.load(file);
         } catch (final NodeStartException ex) {
-            if (ex.getMessage().contains(EventStoreSettings.NODE_KEY)) {
+            if (ex.getMessage().contains(EventStoreTools.NODE_KEY)) {
                 throw new UserError(
                         "--config takes the node's settings, and then covers its event store member too",
                         ex);
@@ -117,9 +128,7 @@ public final class NodeHost {
     }
 
     private Optional<NodeConfiguration> memberIfAny() {
-        return Optional.of(MemberSettings.fileFor(file))
-                .filter(Files::exists)
-                .map(MemberSettings::load);
+        return Optional.of(MemberSettings.fileFor(file)).filter(Files::exists).map(members);
     }
 
     /** Settings alone prove nothing, as 'node init' writes them even if no member is ever run. */

@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Builds the error message and the advice for a failed call. */
-final class CallAdvice {
+public final class CallAdvice {
     private CallAdvice() {}
 
     /** Returns the error line for a call that did not return a result. */
-    static String failure(final InvokeTool.Answer answer, final String name) {
+    public static String failure(final InvokeTool.Answer answer, final String name) {
         final String thrown =
                 answer.reason() == EndReason.FUNCTION_ERROR ? thrown(answer.result()) : "";
         return PlainText.printable(
@@ -41,7 +41,8 @@ final class CallAdvice {
     }
 
     /** Returns one line, or an empty string if there is no advice. */
-    static String after(final InvokeTool.Answer answer, final String tenant, final String name) {
+    public static String after(
+            final InvokeTool.Answer answer, final String tenant, final String name) {
         return switch (answer.reason()) {
             case START_FAILED -> "to see the function's output: berth logs " + tenant + "/" + name;
             case TIMED_OUT ->

@@ -7,14 +7,11 @@ import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.front.jwt.JwtSettings;
 import io.berth.front.trace.TraceSettings;
-import io.berth.image.RegistrySettings;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.DurationConverter;
 import io.berth.ops.cli.MegabytesConverter;
 import io.berth.ops.cli.ReportingCommand;
-import io.berth.ops.doctor.EventStoreChecks;
-import io.berth.ops.doctor.Finding;
-import io.berth.ops.doctor.Level;
+import io.berth.ops.install.EventStoreTools;
 import io.berth.ops.local.AllowedUsers;
 import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.LocalCluster;
@@ -29,11 +26,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code berth cluster start}. */
@@ -46,7 +45,7 @@ import picocli.CommandLine.Option;
                     + "and settings; give options only to change them. 'berth cluster stop' stops the cluster."
         })
 public final class ClusterStartCommand extends ReportingCommand {
-    static final String EVENT_MEMBERS_HELP =
+    public static final String EVENT_MEMBERS_HELP =
             "Members of the local cluster's event store, from 0 to the number of nodes (default: 1 for a new cluster)."
                     + " An existing cluster without a store gains one.";
 
@@ -147,19 +146,7 @@ public final class ClusterStartCommand extends ReportingCommand {
                     "Another host from which such a provider's keys may be fetched, such as https://www.googleapis.com; repeatable.")
     private List<String> jwtKeyOrigins;
 
-    @Option(
-            names = "--registry",
-            paramLabel = "HOST[:PORT][/PREFIX]",
-            description =
-                    "A registry from which the front end may pull images, or 'none'; repeatable (default: as at the last start, otherwise none).")
-    private List<String> registries;
-
-    @Option(
-            names = "--registry-origin",
-            paramLabel = "URL",
-            description =
-                    "Another host from which such a registry's tokens or layers may be fetched; repeatable.")
-    private List<String> registryOrigins;
+    @Mixin private MoreOptions more = Platform.INSTALLED.startOptions();
 
     @Option(
             names = "--history",
@@ -209,6 +196,12 @@ public final class ClusterStartCommand extends ReportingCommand {
     private Duration startTimeout;
 
     private boolean startsEventStore = true;
+
+    /** The platform's options, of which the balancer alone has none. */
+    @Command
+    public static class MoreOptions {
+        public void applyTo(final LocalClusterContext context) {}
+    }
 
     /** Leaves the start of the event store's members to the caller. */
     void leaveEventStore() {
@@ -302,13 +295,15 @@ public final class ClusterStartCommand extends ReportingCommand {
     }
 
     private void chooseEventMembers(final LocalClusterContext context) {
-        if (eventMembers == null ? !LocalCluster.isIn(directory) : eventMembers > 0) {
-            final Finding library = EventStoreChecks.library();
-            if (library.level() == Level.OK) {
+        if (eventMembers == null
+                ? !LocalCluster.isIn(directory) && EventStoreTools.INSTALLED.isPresent()
+                : eventMembers > 0) {
+            final Optional<String> obstacle = EventStoreTools.require("--event-members").obstacle();
+            if (obstacle.isEmpty()) {
                 context.eventMembers(1);
             } else {
-                Checks.check(eventMembers == null, library.found() + "; " + library.how());
-                output.tell("warning: the cluster gets no event store: " + library.found());
+                Checks.check(eventMembers == null, obstacle.get());
+                output.warn("the cluster gets no event store: " + obstacle.get().split("; ")[0]);
             }
         }
         ifGiven(eventMembers, context::eventMembers);
@@ -367,14 +362,7 @@ public final class ClusterStartCommand extends ReportingCommand {
                 TraceSettings.share("--trace-sample", traceSample.strip());
                 context.frontEndProperty(TraceSettings.SAMPLE, traceSample.strip());
             }
-            if (registries != null) {
-                RegistrySettings.rules("--registry", listOf(registries));
-                context.frontEndProperty(RegistrySettings.REGISTRIES, listOf(registries));
-            }
-            if (registryOrigins != null) {
-                RegistrySettings.origins("--registry-origin", listOf(registryOrigins));
-                context.frontEndProperty(RegistrySettings.ORIGINS, listOf(registryOrigins));
-            }
+            more.applyTo(context);
             if (jwtIssuers != null) {
                 context.frontEndProperty(
                         JwtSettings.ISSUERS,
@@ -392,7 +380,7 @@ public final class ClusterStartCommand extends ReportingCommand {
         }
     }
 
-    private static String listOf(final List<String> urls) {
+    public static String listOf(final List<String> urls) {
         return urls.isEmpty() ? "none" : String.join(",", urls);
     }
 

@@ -4,7 +4,6 @@ import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
-import io.berth.events.member.EventStoreSettings;
 import io.berth.node.group.NodeNeeds;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeProfile;
@@ -13,13 +12,13 @@ import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.doctor.Doctor;
 import io.berth.ops.doctor.DoctorReport;
-import io.berth.ops.doctor.EventStoreChecks;
 import io.berth.ops.doctor.Finding;
 import io.berth.ops.doctor.Host;
 import io.berth.ops.doctor.Level;
 import io.berth.ops.doctor.ServiceDoctor;
 import io.berth.ops.doctor.Wanted;
 import io.berth.ops.doctor.WorkerChecks;
+import io.berth.ops.install.EventStoreTools;
 import io.berth.ops.output.Choices;
 import io.berth.ops.output.Machine;
 import io.berth.worker.WorkerStartException;
@@ -89,7 +88,7 @@ public final class DoctorCommand extends ReportingCommand {
     }
 
     private DoctorReport examine() {
-        if (has(EventStoreSettings.NODE_KEY)) {
+        if (has(EventStoreTools.NODE_KEY)) {
             return ofEventMember();
         }
         return has("berth.worker.name") || has("berth.cluster.ingress") ? ofWorker() : ofHost();
@@ -100,11 +99,12 @@ public final class DoctorCommand extends ReportingCommand {
                 directory == null && profile == null,
                 "--dir and --profile apply to a node, but --config is an event store member's");
         try {
-            final EventStoreSettings settings =
-                    EventStoreSettings.load(config, line -> out.println(config + ": " + line));
+            final NodeConfiguration member =
+                    EventStoreTools.require("the event store member of " + config)
+                            .loadMember(config, line -> out.println(config + ": " + line));
             return ofNode(
-                    new Wanted(NodeNeeds.of(settings.member()), true),
-                    () -> EventStoreChecks.of(settings.member(), settings.node()));
+                    new Wanted(NodeNeeds.of(member), true),
+                    () -> Platform.INSTALLED.examineMember(config));
         } catch (final NodeStartException ex) {
             throw new UserError("--config: " + ex.getMessage(), ex);
         }
@@ -112,7 +112,7 @@ public final class DoctorCommand extends ReportingCommand {
 
     private DoctorReport ofHost() {
         final DoctorReport report = ofNode(wanted(), List::of);
-        return config == null && profile == null ? report.with(WorkerChecks.ofHost()) : report;
+        return config == null && profile == null ? report.with(workerChecks().ofHost()) : report;
     }
 
     private DoctorReport ofNode(final Wanted wanted, final Supplier<List<Finding>> more) {
@@ -148,10 +148,14 @@ public final class DoctorCommand extends ReportingCommand {
                 directory == null && profile == null,
                 "--dir and --profile apply to a node, but --config is a worker's");
         try {
-            return new DoctorReport(null, WorkerChecks.of(config));
+            return new DoctorReport(null, workerChecks().of(config));
         } catch (final WorkerStartException ex) {
             throw new UserError("--config: " + ex.getMessage(), ex);
         }
+    }
+
+    private static WorkerChecks workerChecks() {
+        return new WorkerChecks(Platform.INSTALLED.sandboxChecks());
     }
 
     private Wanted wanted() {

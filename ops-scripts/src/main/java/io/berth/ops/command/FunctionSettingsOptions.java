@@ -22,8 +22,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** The options for a function's settings. An omitted option leaves its setting unchanged. */
-final class FunctionSettingsOptions extends SettingOptions {
-    static final int MAX_CODE_BYTES = 256;
+public final class FunctionSettingsOptions extends SettingOptions {
+    public static final int MAX_CODE_BYTES = 256;
     private static final int MAX_SCALE_UP = 1_000_000;
     private static final long NONE = -1;
     private static final Duration SHORTEST = Duration.ofMillis(1);
@@ -112,7 +112,7 @@ final class FunctionSettingsOptions extends SettingOptions {
     private Integer perSandbox;
 
     /** Returns the handler, or null if the option was not given. */
-    String handler() {
+    public String handler() {
         return code == null ? null : code.strip();
     }
 
@@ -131,7 +131,7 @@ final class FunctionSettingsOptions extends SettingOptions {
     }
 
     /** Throws, before any change, if an option needs a higher feature level. */
-    void checkLevel(final AdminSession cell) {
+    public void checkLevel(final AdminSession cell) {
         if (bookings != null) {
             cell.checkBookings("--bookings");
         }
@@ -141,7 +141,7 @@ final class FunctionSettingsOptions extends SettingOptions {
     }
 
     /** Returns the base settings with the given options applied. */
-    FunctionSettings laidOn(final FunctionSettings base) {
+    public FunctionSettings laidOn(final FunctionSettings base) {
         return base.with(
                 s -> {
                     s.kind = namesJar() ? SandboxKind.HANDLER : s.kind;
@@ -163,7 +163,7 @@ final class FunctionSettingsOptions extends SettingOptions {
         return value == null ? otherwise : value == NONE ? none : value;
     }
 
-    void check() {
+    public void check() {
         Checks.check(
                 bookings == null || Choices.find(BookingMode.class, bookings).isPresent(),
                 "--bookings must be " + Choices.either(BookingMode.class));

@@ -28,14 +28,14 @@ import java.util.function.Supplier;
  * Changes a function for {@code create}, {@code set} and {@code run}, and reports what changed. If
  * somebody else changes the function meanwhile, the update starts again from the new state.
  */
-final class FunctionUpdate {
+public final class FunctionUpdate {
 
     private final AdminSession cell;
     private final FunctionSettingsOptions given;
     private final Catalog catalog;
     private final Output output;
 
-    FunctionUpdate(
+    public FunctionUpdate(
             final AdminSession cell, final FunctionSettingsOptions given, final Output output) {
 
         catalog = cell.catalog(output::warn);
@@ -49,7 +49,7 @@ final class FunctionUpdate {
      *
      * @param keepsCode whether an existing function keeps its code, handler and environment.
      */
-    Map<String, Object> create(final FunctionSettings wanted, final boolean keepsCode) {
+    public Map<String, Object> create(final FunctionSettings wanted, final boolean keepsCode) {
         return update(
                 wanted.tenant(),
                 wanted.name(),

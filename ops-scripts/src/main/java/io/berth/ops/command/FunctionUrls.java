@@ -17,14 +17,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Reads, creates and deletes the URLs of one function and of its aliases. */
-final class FunctionUrls {
+public final class FunctionUrls {
     private final ConnectOptions connection;
     private final Catalog catalog;
     private final FunctionName name;
     private final String frontEnd;
 
     /** {@code endpoint} is a front end's address; null selects the local cluster's, if any. */
-    FunctionUrls(
+    public FunctionUrls(
             final ConnectOptions connection,
             final Catalog catalog,
             final FunctionName name,
@@ -71,7 +71,7 @@ final class FunctionUrls {
      *     on a local cluster, which listens on loopback.
      * @param hasNamedHost whether the function's name is a host of the URL; null keeps that.
      */
-    Map<String, Object> ensure(
+    public Map<String, Object> ensure(
             final Boolean isPublic,
             final Boolean hasNamedHost,
             final HostOptions hosts,

@@ -3,7 +3,6 @@ package io.berth.ops.command;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.ops.admin.AdminSession;
-import io.berth.ops.admin.AppFunctions;
 import io.berth.ops.cli.Output;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.Site;
@@ -36,9 +35,9 @@ final class FunctionUses {
         final List<Route> routes;
         try {
             application =
-                    new AppFunctions(cell, tenant)
-                            .byFunction()
-                            .getOrDefault(name.split(":")[0], "");
+                    Platform.INSTALLED
+                            .codeReports()
+                            .applicationOf(cell, tenant, name.split(":")[0]);
             routes = routesOf(name, cell.sites().list(tenant).values());
         } catch (final IOException | Failure ex) {
             output.tell("berth: cannot read the application and routes: " + Errors.reason(ex));

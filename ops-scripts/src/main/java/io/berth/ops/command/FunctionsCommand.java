@@ -1,15 +1,11 @@
 package io.berth.ops.command;
 
 import io.berth.aws.FunctionName;
-import io.berth.catalog.DeclaredOptions;
-import io.berth.catalog.ImageCatalog;
 import io.berth.catalog.ServerFunctions;
 import io.berth.client.ExplainedCall;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
-import io.berth.code.FunctionSetting;
-import io.berth.code.Manifest;
 import io.berth.control.AnyNode;
 import io.berth.control.activity.Activity;
 import io.berth.control.activity.ActivityQuery;
@@ -29,17 +25,15 @@ import io.berth.ops.output.TextTable;
 import io.berth.ops.routes.DanglingRoutes;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.RejectReason;
-import io.berth.schemas.protocol.SandboxKind;
 import io.berth.text.PlainText;
 import io.berth.wire.NameText;
 import io.berth.wire.Qualifier;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -65,12 +59,9 @@ import picocli.CommandLine.Option;
     VersionCommands.ListCommand.class,
     VersionCommands.AliasCommand.class,
     VersionCommands.RollbackCommand.class,
-    RolloutCommand.class,
     HelpCommand.class
 })
 public final class FunctionsCommand {
-    private static final String CODE =
-            "The code: a directory, zip, jar or script, at most 250 MB unpacked.";
 
     @Command(
             name = "create",
@@ -90,12 +81,7 @@ public final class FunctionsCommand {
     static final class CreateCommand extends AdminCommand implements ChangesCluster {
         @Mixin private FunctionOptions function;
 
-        @Option(names = "--code", paramLabel = "PATH", description = CODE)
-        private Path code;
-
-        @Mixin private ImageOptions image;
-
-        @Mixin private CodeOptions process;
+        @Mixin private FunctionCode code = Platform.INSTALLED.functionCode();
 
         @Mixin private FunctionSettingsOptions settings;
 
@@ -104,30 +90,28 @@ public final class FunctionsCommand {
                 description = "Replace the code of an existing function with a synthetic function.")
         private boolean synthetic;
 
-        private FunctionChange change;
+        private FunctionCode.Prepared change;
 
         @Override
         void check() {
             settings.check();
             Checks.check(
-                    !synthetic || !image.hasImage(), "--synthetic cannot be combined with --image");
+                    !synthetic || !code.source().equals(Optional.of("--image")),
+                    "--synthetic cannot be combined with --image");
             Checks.check(
                     !synthetic || hasNoCode(),
                     "--synthetic cannot be combined with --code or --handler");
             function.resolve(connection);
             change =
-                    new FunctionChange(
+                    code.prepare(
                             FunctionSettings.defaults(function.tenant(), function.name()),
                             settings,
-                            process,
-                            image,
-                            code,
                             null,
                             output);
         }
 
         private boolean hasNoCode() {
-            return code == null && settings.handler() == null && !image.hasImage();
+            return code.source().isEmpty() && settings.handler() == null;
         }
 
         @Override
@@ -159,20 +143,13 @@ public final class FunctionsCommand {
     static class SetCommand extends AdminCommand implements ChangesCluster {
         @Mixin private FunctionOptions function;
 
-        @Option(names = "--code", paramLabel = "PATH", description = CODE)
-        private Path code;
-
-        @Mixin private ImageOptions image;
-
-        @Mixin private CodeOptions process;
+        @Mixin private FunctionCode code = Platform.INSTALLED.functionCode();
 
         @Mixin private FunctionSettingsOptions settings;
 
         @Override
         void check() {
-            Checks.check(
-                    settings.isGiven() || process.isGiven() || image.isGiven() || code != null,
-                    "nothing to set: give an option");
+            Checks.check(settings.isGiven() || code.isGiven(), "nothing to set: give an option");
             settings.check();
         }
 
@@ -183,19 +160,16 @@ public final class FunctionsCommand {
                     new FunctionUpdate(cell, settings, output)
                             .set(function.tenant(), function.name(), before -> store(cell, before));
             final FunctionName name = new FunctionName(function.tenant(), function.name());
-            process.confirmDeadLetterQueue(catalog(cell), name).ifPresent(output::warn);
+            code.confirm(catalog(cell), name).ifPresent(output::warn);
             return report;
         }
 
         private FunctionSettings store(final AdminSession cell, final FunctionInfo before) {
             settings.checkLevel(cell);
-            try (FunctionChange change =
-                    new FunctionChange(
+            try (FunctionCode.Prepared change =
+                    code.prepare(
                             before.settings(),
                             settings,
-                            process,
-                            image,
-                            code,
                             () -> catalog(cell).files.anyManifest(before.settings()),
                             output)) {
                 return change.store(cell);
@@ -256,9 +230,7 @@ public final class FunctionsCommand {
                     .column(
                             "KIND",
                             function ->
-                                    ImageCatalog.isImage(function.settings())
-                                            ? "IMAGE"
-                                            : function.settings().kind())
+                                    Platform.INSTALLED.codeReports().kindOf(function.settings()))
                     .column("MEMORY MB", function -> function.settings().memoryMb())
                     .column(
                             "TIMEOUT",
@@ -302,7 +274,10 @@ public final class FunctionsCommand {
         Map<String, ?> ask(final AdminSession cell) {
             function.resolve(cell);
             final FunctionInfo found = cell.describeFunction(function.tenant(), function.name());
-            final Map<String, Object> report = withManifest(cell, found);
+            final Map<String, Object> report = Reports.of(found);
+            Platform.INSTALLED
+                    .codeReports()
+                    .addCode(cell, found.settings(), showsValues, report, output);
             final RejectReason cause = waitCause(cell, found);
             if (cause != RejectReason.NONE) {
                 report.put("queuedFor", cause.name());
@@ -403,82 +378,6 @@ public final class FunctionsCommand {
                     .map(call -> call.obstacle().cause())
                     .findFirst()
                     .orElse(RejectReason.NONE);
-        }
-
-        /** Adds the manifest if it can be read, which needs TCP and an owner's rights. */
-        private Map<String, Object> withManifest(
-                final AdminSession cell, final FunctionInfo found) {
-            final Map<String, Object> report = Reports.of(found);
-            if (found.settings().kind() == SandboxKind.PROCESS) {
-                try {
-                    final Manifest manifest = catalog(cell).files.manifest(found.settings());
-                    report.put("runtime", manifest.runtime().text());
-                    report.put("handler", manifest.handler());
-                    report.put("archive", manifest.archive());
-                    report.put("archiveBytes", manifest.archiveBytes());
-                    final Map<String, String> environment = environmentOf(manifest);
-                    if (!showsValues) {
-                        manifest.secretVariables()
-                                .forEach(
-                                        (name, value) ->
-                                                environment.put(
-                                                        name, FunctionText.onlyReferences(value)));
-                    }
-                    report.put("environment", environment);
-                    for (final FunctionSetting setting : FunctionSetting.values()) {
-                        report.put(setting.jsonKey, setting.in(manifest));
-                    }
-                    if (function.name().contains(":")) {
-                        report.put(
-                                FunctionSetting.DEAD_LETTER_QUEUE.jsonKey,
-                                catalog(cell)
-                                        .deadLetterQueue(
-                                                cell.nameOf(function.tenant(), function.name())));
-                    }
-                    final DeclaredOptions options =
-                            new DeclaredOptions(found.settings().name(), manifest);
-                    FunctionText.addOptions(options.declared(), report);
-                    FunctionText.addImage(manifest, report);
-                    if (manifest.isImage() && !function.name().contains(":")) {
-                        catalog(cell)
-                                .imports
-                                .of(
-                                        catalog(cell)
-                                                .readForList(
-                                                        new FunctionName(
-                                                                function.tenant(),
-                                                                function.name())))
-                                .ifPresent(status -> report.put("imageImport", status.text()));
-                    }
-                    options.warnings().forEach(warning -> output.tell("warning: " + warning));
-                } catch (final Failure ex) {
-                    output.tell("berth: cannot read handler and environment: " + ex.getMessage());
-                }
-            } else {
-                addJar(cell, found, report);
-            }
-            return report;
-        }
-
-        private void addJar(
-                final AdminSession cell,
-                final FunctionInfo found,
-                final Map<String, Object> report) {
-            try {
-                final Manifest manifest = catalog(cell).files.manifestOfJar(found.settings());
-                if (manifest != null) {
-                    report.put("archiveBytes", manifest.archiveBytes());
-                    report.put("environment", environmentOf(manifest));
-                }
-            } catch (final Failure ex) {
-                output.tell("berth: cannot read the environment: " + ex.getMessage());
-            }
-        }
-
-        private Map<String, String> environmentOf(final Manifest manifest) {
-            final Map<String, String> environment = new TreeMap<>(manifest.environment());
-            environment.replaceAll((name, value) -> showsValues ? value : "***");
-            return environment;
         }
     }
 

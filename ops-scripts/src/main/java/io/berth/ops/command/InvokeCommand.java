@@ -9,19 +9,22 @@ import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ConnectOptions;
 import io.berth.ops.cli.FunctionOptions;
 import io.berth.ops.cli.InputFile;
+import io.berth.ops.cli.Output;
 import io.berth.ops.cli.ReportingCommand;
-import io.berth.ops.events.AsyncOptions;
 import io.berth.wire.PayloadLimits;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** {@code berth invoke}. */
@@ -103,11 +106,28 @@ public final class InvokeCommand extends ReportingCommand {
     private boolean stream;
 
     @Mixin private TenantIdOption tenantId;
-    @Mixin private AsyncOptions async;
+    @Mixin private Async async = Platform.INSTALLED.async();
 
     @Mixin private ConnectOptions connection;
 
     @Spec private CommandSpec spec;
+
+    /** The options of the asynchronous form, which the balancer alone does not have. */
+    @Command
+    public static class Async {
+        /** Throws if the command line mixes the options of the two forms. */
+        public void check(final ParseResult given) {}
+
+        /** Submits an event if the options ask for one, prints its ID and returns the report. */
+        public Optional<Map<String, Object>> submit(
+                final ConnectOptions connection,
+                final FunctionOptions function,
+                final String tenantId,
+                final byte[] payload,
+                final Output output) {
+            return Optional.empty();
+        }
+    }
 
     @Override
     protected void execute() {
@@ -119,8 +139,10 @@ public final class InvokeCommand extends ReportingCommand {
         final String id = tenantId.value();
         final byte[] bytes = payloadBytes();
         function.resolve(connection);
-        if (async.isChosen()) {
-            writeJson(async.submit(connection, function, id, bytes, output));
+        final Optional<Map<String, Object>> event =
+                async.submit(connection, function, id, bytes, output);
+        if (event.isPresent()) {
+            writeJson(event.get());
             return;
         }
         final InvokeTool tool =

@@ -40,7 +40,7 @@ public final class LocalStart {
     }
 
     /** Like {@link #start()}. {@code eventMembers} is null to keep their number. */
-    boolean startWithoutEventStore(final Integer eventMembers) {
+    public boolean startWithoutEventStore(final Integer eventMembers) {
         return start(eventMembers, ClusterStartCommand::leaveEventStore);
     }
 

@@ -5,11 +5,11 @@ import io.berth.node.member.NodeConfiguration;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.Subcommands;
+import io.berth.ops.install.EventStoreTools;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;
 import io.berth.ops.join.MasterKeyCommand;
 import io.berth.ops.network.PortTable.Opening;
-import io.berth.ops.setup.EventsInitCommand;
 import io.berth.ops.setup.SetUpCommand;
 import io.berth.tls.LinkSettings;
 import io.berth.wire.Identity;
@@ -126,8 +126,8 @@ public final class NodeCommand {
             out.printf(
                     "node %s of %s at %s; its key and data: %s%n", place, nodes.size(), self, data);
             printNextSteps(settings, nodes, self, served);
-            out.printf("%nAsynchronous invocations and schedules also need the event store.%n");
-            EventsInitCommand.follow(file(), output);
+            EventStoreTools.INSTALLED.ifPresent(
+                    store -> store.setUpMember(file(), out, output.err()));
         }
 
         private void check(

@@ -6,16 +6,16 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** A group of options that each change one setting. An omitted option changes nothing. */
-abstract class SettingOptions {
+public abstract class SettingOptions {
     @Spec private CommandSpec spec;
 
     /** Returns whether any option of this group was given. */
-    final boolean isGiven() {
+    public final boolean isGiven() {
         return isGivenExcept();
     }
 
     /** Returns whether an option of this group was given that has none of these names. */
-    final boolean isGivenExcept(final String... names) {
+    public final boolean isGivenExcept(final String... names) {
         return spec.options().stream()
                 .anyMatch(
                         option ->
@@ -23,7 +23,7 @@ abstract class SettingOptions {
                                         && !List.of(names).contains(option.longestName()));
     }
 
-    static <T> T given(final T value, final T otherwise) {
+    protected static <T> T given(final T value, final T otherwise) {
         return value == null ? otherwise : value;
     }
 

@@ -5,7 +5,7 @@ import io.berth.wire.TenantIds;
 import picocli.CommandLine.Option;
 
 /** The tenant ID of a call. */
-final class TenantIdOption {
+public final class TenantIdOption {
     @Option(
             names = "--tenant-id",
             paramLabel = "ID",
@@ -14,7 +14,7 @@ final class TenantIdOption {
     private String id;
 
     /** Returns the ID, or an empty string if none was given. Throws if it is not valid. */
-    String value() {
+    public String value() {
         return id == null ? "" : Checks.valid(() -> TenantIds.require(id));
     }
 }

@@ -6,8 +6,6 @@ import io.berth.aws.FunctionName;
 import io.berth.catalog.AliasEditor;
 import io.berth.catalog.Catalog;
 import io.berth.catalog.Change;
-import io.berth.catalog.ImageCatalog;
-import io.berth.catalog.ImageOrigin;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
@@ -24,7 +22,6 @@ import io.berth.wire.Route;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -112,30 +109,15 @@ final class VersionCommands {
                             .column("PROVISIONED", Qualifier::provisioned)
                             .column("SINCE", one -> Objects.toString(VersionText.since(one), "-"));
             final Map<String, Object> report = VersionText.report(read);
-            if (ImageCatalog.isImage(
-                    cell.describeFunction(read.tenant(), read.name()).settings())) {
-                final Map<String, String> images = imagesOf(cell, read);
+            final Map<String, String> images =
+                    Platform.INSTALLED.codeReports().imagesOf(cell, read, output);
+            if (images != null) {
                 table.column(
                         "IMAGE", one -> PlainText.printable(images.getOrDefault(one.name(), "-")));
                 report.put("images", images);
             }
             table.print(out);
             return report;
-        }
-
-        private Map<String, String> imagesOf(final AdminSession cell, final FunctionVersions read) {
-            final Map<String, String> images = new LinkedHashMap<>();
-            for (final Qualifier version : read.versions()) {
-                final FunctionInfo found =
-                        cell.describeFunction(
-                                read.tenant(), read.nameOf(version.route().version()));
-                final ImageOrigin origin =
-                        ImageOrigin.of(FunctionText.manifestIfReadable(catalog(cell), found));
-                if (origin != null) {
-                    images.put(version.name(), origin.resolvedUri());
-                }
-            }
-            return images;
         }
     }
 

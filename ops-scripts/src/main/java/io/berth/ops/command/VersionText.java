@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Parses and formats versions, weights and aliases. */
-final class VersionText {
+public final class VersionText {
     private static final Pattern PERCENT = Pattern.compile("([0-9]{1,3}(?:\\.[0-9]{1,4})?)(%?)");
     private static final Pattern TARGET =
             Pattern.compile("(?i)(?:v?([1-9][0-9]{0,8})|\\$?latest)(?:=" + PERCENT + ")?");
@@ -31,14 +31,14 @@ final class VersionText {
 
     private VersionText() {}
 
-    static void checkAlias(final String alias) {
+    public static void checkAlias(final String alias) {
         Checks.check(
                 Qualifier.isAlias(alias),
                 "an alias name must have 1 to 128 letters, digits, '-' or '_', and must not be a number");
     }
 
     /** Parses a route such as {@code 3}, {@code latest}, {@code 1 2=10%} or {@code 1=90,2=10}. */
-    static Route route(final List<String> words) {
+    public static Route route(final List<String> words) {
         final List<Target> targets =
                 Stream.of(String.join(" ", words).strip().split("[\\s,]+", -1))
                         .map(VersionText::target)
@@ -68,7 +68,7 @@ final class VersionText {
     }
 
     /** Parses a percentage above 0 and up to 100, and returns it in millionths. */
-    static int weight(final String option, final String text) {
+    public static int weight(final String option, final String text) {
         final Matcher form = PERCENT.matcher(text.strip());
         final int weight = form.matches() ? weightOf(form.group(1), form.group(2)) : 0;
         Checks.check(
@@ -85,7 +85,7 @@ final class VersionText {
         return new BigDecimal(number).movePointRight(PLACES).intValue();
     }
 
-    static String of(final Route route) {
+    public static String of(final Route route) {
         return route.secondVersion() == 0
                 ? Qualifier.nameOf(route.version())
                 : "%s (%s%%) and %s (%s%%)"
@@ -100,7 +100,7 @@ final class VersionText {
         return BigDecimal.valueOf(weight, PLACES).stripTrailingZeros().toPlainString();
     }
 
-    static String line(final FunctionVersions read, final String name) {
+    public static String line(final FunctionVersions read, final String name) {
         final Qualifier alias = read.find(name);
         final String title = read.tenant() + '/' + read.name() + ':' + name;
         if (alias == null) {

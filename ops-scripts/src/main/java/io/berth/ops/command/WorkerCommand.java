@@ -4,7 +4,6 @@ import io.berth.config.ConfigurationException;
 import io.berth.config.IngressEndpoints;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
-import io.berth.isolation.IsolationSettings;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.Subcommands;
@@ -39,7 +38,6 @@ import picocli.CommandLine.Parameters;
 @Subcommands({
     WorkerCommand.JoinCommand.class,
     WorkerCommand.RepairCommand.class,
-    BuildGuestCommand.class,
     HelpCommand.class
 })
 public final class WorkerCommand {
@@ -84,6 +82,9 @@ public final class WorkerCommand {
 
         @Override
         protected void setUp(final HostSettings settings) throws IOException {
+            Checks.check(
+                    options.isolation == null || Platform.INSTALLED.exists(),
+                    Errors.needsPlatform("--isolation"));
             final List<HostAddress> nodes = HostAddress.parseAll("--nodes", addresses, NODE_PORT);
             final String ingress = HostAddress.join(nodes);
             final String known = address == null ? settings.stored(ENDPOINT) : address;
@@ -98,7 +99,7 @@ public final class WorkerCommand {
             settings.set("berth.worker.memory.mb", options.memoryMb, defaultMemoryMb(settings));
             settings.set("berth.worker.zone", options.zone, null);
             settings.set("berth.worker.labels", options.labels, null);
-            settings.set(IsolationSettings.KIND, options.isolation, null);
+            settings.set("berth.worker.isolation", options.isolation, null);
             final Path key = directory(settings, "berth.worker.key", "worker.key");
             final Path code = directory(settings, "berth.worker.code.dir", "code");
             final Path logs = directory(settings, LOGS, "functions");

@@ -6,29 +6,29 @@ import java.util.Map;
 
 /** The result of one check: the value found, the value wanted, and how to set it (or empty). */
 public record Finding(String check, Level level, String found, String wanted, String how) {
-    static Finding ok(final String found) {
+    public static Finding ok(final String found) {
         return new Finding("", Level.OK, found, "", "");
     }
 
-    static Finding warning(final String found, final String wanted, final String how) {
+    public static Finding warning(final String found, final String wanted, final String how) {
         return new Finding("", Level.WARNING, found, wanted, how);
     }
 
-    static Finding fail(final String found, final String wanted, final String how) {
+    public static Finding fail(final String found, final String wanted, final String how) {
         return new Finding("", Level.FAIL, found, wanted, how);
     }
 
-    static Finding okOrWarning(
+    public static Finding okOrWarning(
             final boolean fine, final String found, final String wanted, final String how) {
         return fine ? ok(found) : warning(found, wanted, how);
     }
 
     /** Returns a copy that carries the check's name. */
-    Finding of(final String name) {
+    public Finding of(final String name) {
         return new Finding(name, level, found, wanted, how);
     }
 
-    Finding atMostWarning() {
+    public Finding atMostWarning() {
         return level == Level.FAIL ? warning(found, wanted, how).of(check) : this;
     }
 

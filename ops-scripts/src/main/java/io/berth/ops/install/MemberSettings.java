@@ -1,7 +1,6 @@
 package io.berth.ops.install;
 
 import io.berth.errors.UserError;
-import io.berth.events.member.EventStoreSettings;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.Membership;
 import io.berth.node.member.NodeConfiguration;
@@ -31,7 +30,8 @@ public final class MemberSettings {
     /** Loads a member's settings, and throws {@link UserError} if they are invalid. */
     public static NodeConfiguration load(final Path file) {
         try {
-            return EventStoreSettings.load(file, line -> {}).member();
+            return EventStoreTools.require("the event store member of " + file)
+                    .loadMember(file, line -> {});
         } catch (final NodeStartException ex) {
             throw new UserError(file + ": " + ex.getMessage(), ex);
         }

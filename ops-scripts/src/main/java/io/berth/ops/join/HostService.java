@@ -2,6 +2,7 @@ package io.berth.ops.join;
 
 import io.berth.config.ProcessProperties;
 import io.berth.metrics.HttpAddress;
+import io.berth.ops.install.EventStoreTools;
 import io.berth.ops.install.HostSettings;
 import io.berth.ops.install.ServiceUser;
 import io.berth.ops.local.HttpProbe;
@@ -33,8 +34,15 @@ enum HostService {
         this.role = role;
     }
 
+    /** Returns the services of these roles that this installation has. */
     static List<HostService> of(final Set<HostRole> roles) {
-        return Stream.of(values()).filter(service -> roles.contains(service.role)).toList();
+        return Stream.of(values())
+                .filter(service -> roles.contains(service.role) && service.isInstalled())
+                .toList();
+    }
+
+    boolean isInstalled() {
+        return this != EVENTS || EventStoreTools.INSTALLED.isPresent();
     }
 
     String unit() {

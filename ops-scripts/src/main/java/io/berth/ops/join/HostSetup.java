@@ -10,11 +10,11 @@ import io.berth.errors.UserError;
 import io.berth.front.FrontEndSettings;
 import io.berth.front.tls.FrontTlsSettings;
 import io.berth.front.tls.PublicPorts;
-import io.berth.isolation.ServiceEndpoints;
 import io.berth.metrics.HttpAddress;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.ops.cli.Output;
 import io.berth.ops.cli.RunsCommands;
+import io.berth.ops.install.EventStoreTools;
 import io.berth.ops.install.HostSettings;
 import io.berth.ops.install.ServiceUser;
 import io.berth.ops.local.PropertiesFile;
@@ -46,7 +46,11 @@ final class HostSetup {
     private static final Pattern NO_ISOLATION =
             Pattern.compile("(?m)^fail +isolation +(.*); wanted: ");
 
+    /** The front end to which a worker's functions send their requests for AWS. */
+    private static final String FUNCTIONS_ENDPOINT = "berth.worker.endpoint.url";
+
     private final RunsCommands.Berth berth;
+    private final boolean hasPlatform = EventStoreTools.INSTALLED.isPresent();
     private final Output output;
     private final Set<HostRole> roles;
     private final String address;
@@ -113,7 +117,9 @@ final class HostSetup {
                             + " --address "
                             + address,
                     workerOptions);
-            ServiceManager.startTmpService();
+            if (hasPlatform) {
+                ServiceManager.startTmpService();
+            }
         }
         if (roles.contains(HostRole.FRONT_END)) {
             run(
@@ -276,12 +282,12 @@ final class HostSetup {
                         "berth.front.domain",
                         replacesDomain ? domain : null,
                         domain.isEmpty() ? null : domain);
-            } else if (service == HostService.WORKER && !frontEnd.isEmpty()) {
+            } else if (service == HostService.WORKER && hasPlatform && !frontEnd.isEmpty()) {
                 settings.set(
-                        ServiceEndpoints.FRONT_END,
+                        FUNCTIONS_ENDPOINT,
                         pointsAtAFormerNode()
                                 ? urlOf(frontEnd)
-                                : moved(service, ServiceEndpoints.FRONT_END, urlOf(frontEnd)),
+                                : moved(service, FUNCTIONS_ENDPOINT, urlOf(frontEnd)),
                         null);
             }
             settings.write(draft -> {});
@@ -333,7 +339,7 @@ final class HostSetup {
         final Set<String> former =
                 frontEndsAt(before.get(HostService.WORKER).get(FrontEndSettings.INGRESS));
         former.removeAll(frontEndsAt(HostService.WORKER.stored(FrontEndSettings.INGRESS, null)));
-        return former.contains(HostService.WORKER.stored(ServiceEndpoints.FRONT_END, ""));
+        return former.contains(HostService.WORKER.stored(FUNCTIONS_ENDPOINT, ""));
     }
 
     private static Set<String> frontEndsAt(final String ingress) {

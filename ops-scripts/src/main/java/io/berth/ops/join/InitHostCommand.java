@@ -212,8 +212,9 @@ public final class InitHostCommand extends HostCommand {
         final List<HostService> services = new ArrayList<>(List.of(HostService.values()));
         services.removeIf(
                 service ->
-                        !Files.exists(HostFiles.keyOf(service.role))
-                                && !roles.contains(service.role));
+                        !service.isInstalled()
+                                || !Files.exists(HostFiles.keyOf(service.role))
+                                        && !roles.contains(service.role));
         Checks.check(
                 HostService.of(roles).containsAll(services),
                 "all of a server's services move together: name them in --roles, or omit it");

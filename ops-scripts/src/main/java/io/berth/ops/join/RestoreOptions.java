@@ -16,6 +16,7 @@ import io.berth.ops.cluster.ClusterBackup;
 import io.berth.ops.cluster.EventRestore;
 import io.berth.ops.cluster.NodeHost;
 import io.berth.ops.cluster.RevokeOption;
+import io.berth.ops.install.EventStoreTools;
 import io.berth.ops.install.MemberSettings;
 import io.berth.ops.local.NodeFiles;
 import io.berth.ops.setup.SetUpCommand;
@@ -143,6 +144,7 @@ final class RestoreOptions {
         if (!location.needsLogin() && BackupManifest.isIn(Path.of(location.to()))) {
             Checks.check(given == null, "--from names one backup already: omit --backup");
             ClusterBackup.verify(Path.of(location.to()), line -> {});
+            requireStoreFor(Path.of(location.to()));
 
             return Optional.empty();
         }
@@ -242,7 +244,9 @@ final class RestoreOptions {
         if (id.isEmpty() && isInterrupted()) {
             // The node has never run, and gets its state from the leader instead.
             NodeFiles.discardRestore(nodeDir);
-            NodeFiles.discardRestore(MemberSettings.load(HostService.EVENTS.file()).nodeDir());
+            if (Files.exists(HostService.EVENTS.file())) {
+                NodeFiles.discardRestore(MemberSettings.load(HostService.EVENTS.file()).nodeDir());
+            }
         } else if (!id.isEmpty() && (isInterrupted() || !Membership.hasData(nodeDir))) {
             try (InputStream in =
                     first.open(
@@ -260,8 +264,15 @@ final class RestoreOptions {
         }
     }
 
+    private static void requireStoreFor(final Path backup) {
+        if (Files.exists(backup.resolve("events"))) {
+            EventStoreTools.require("restoring the events and schedules in this backup");
+        }
+    }
+
     private static void install(
             final Restoration restoration, final String id, final Output output) {
+        requireStoreFor(restoration.backup());
         new NodeHost(
                         HostService.NODE.file(),
                         line -> {

@@ -3,8 +3,7 @@ package io.berth.ops.local;
 import io.berth.concurrent.Await;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
-import io.berth.events.EventClient;
-import io.berth.events.EventStoreException;
+import io.berth.ops.install.EventStoreTools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -50,6 +49,7 @@ public final class LocalEventStore {
 
     /** Starts the stopped members. The nodes learn of them first, so an early event waits. */
     void start() {
+        tools();
         try {
             for (final LocalProcess node : cluster.nodes()) {
                 description.eventStore().writeTo(Files.createDirectories(NodeFiles.data(node)));
@@ -64,18 +64,22 @@ public final class LocalEventStore {
         if (members.isEmpty()) {
             return;
         }
-        final EventClient client = new EventClient(cluster.handle(), Duration.ZERO);
+        final EventStoreTools tools = tools();
         final boolean isInTime =
                 Await.until(
                         limit,
                         Duration.ofMillis(100),
-                        () -> !hasMajority() || haveJoined() && responds(client));
+                        () -> !hasMajority() || haveJoined() && responds(tools));
         if (!isInTime || !hasMajority()) {
             cluster.failIfEnded(members);
             throw new Failure(
                     "the event store is not ready after %s s: %s; logs are in %s"
                             .formatted(limit.toSeconds(), problem, cluster.directory()));
         }
+    }
+
+    private EventStoreTools tools() {
+        return EventStoreTools.require("the event store in " + cluster.directory());
     }
 
     private boolean hasMajority() {
@@ -89,11 +93,11 @@ public final class LocalEventStore {
                 .allMatch(NodeView::isSettled);
     }
 
-    private boolean responds(final EventClient client) {
+    private boolean responds(final EventStoreTools tools) {
         try {
-            client.status();
+            tools.status(cluster.handle(), Duration.ZERO);
             return true;
-        } catch (final EventStoreException ex) {
+        } catch (final Failure ex) {
             problem = ex.getMessage();
             return false;
         }

@@ -3,6 +3,7 @@ package io.berth.ops.local;
 import io.berth.config.ProcessProperties;
 import io.berth.config.RelaySetting;
 import io.berth.metrics.HttpAddress;
+import io.berth.ops.install.EventStoreTools;
 import io.berth.tls.LinkSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -164,7 +165,7 @@ public final class LocalSettings {
         final Map<String, String> places = nodePlaces(member, process);
         places.remove("berth.keys.file");
         places.put("berth.cluster.members", description.eventStore().members());
-        places.put("berth.events.node", node.directory().resolve(NODE_FILE).toString());
+        places.put(EventStoreTools.NODE_KEY, node.directory().resolve(NODE_FILE).toString());
         places.put(HttpAddress.KEY, "127.0.0.1:" + description.eventPorts().get(member).get(1));
         return places;
     }

@@ -205,7 +205,7 @@ public abstract class SetUpCommand extends WritingCommand {
     }
 
     /** Returns the kernel's range of ephemeral ports. */
-    protected static String ephemeralPorts() {
+    public static String ephemeralPorts() {
         try (BufferedReader range =
                 Files.newBufferedReader(Path.of("/proc/sys/net/ipv4/ip_local_port_range"))) {
             return range.readLine().strip().replaceAll("\\s+", "-");

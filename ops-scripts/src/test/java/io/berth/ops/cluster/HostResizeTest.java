@@ -1,6 +1,5 @@
 package io.berth.ops.cluster;
 
-import static io.berth.testing.Berth.BERTH;
 import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -19,8 +18,10 @@ import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
 import io.berth.errors.UserError;
 import io.berth.node.member.Membership;
+import io.berth.node.member.NodeConfiguration;
 import io.berth.node.repair.LogEnd;
 import io.berth.node.repair.NodeRepair;
+import io.berth.ops.install.MemberSettings;
 import io.berth.ops.local.NodeFiles;
 import io.berth.storage.Sha256;
 import java.io.IOException;
@@ -94,13 +95,14 @@ class HostResizeTest {
         assertTrue(Files.exists(data(MEMBER + 2).resolve(Membership.RESIZE_LOCK)));
     }
 
+    /** A member's settings have the form of a node's. */
     private void setUpMember(final int node, final int listed) throws IOException {
         host(node, listed);
-        BERTH.ok(
-                "events init --update --node",
-                dir.resolve("settings-" + node),
-                "--data",
-                data(MEMBER + node));
+        final Path ofNode = dir.resolve("settings-" + node);
+        Files.writeString(
+                MemberSettings.fileFor(ofNode),
+                Files.readString(ofNode)
+                        .replace(data(node).toString(), data(MEMBER + node).toString()));
     }
 
     @Test
@@ -211,7 +213,7 @@ class HostResizeTest {
                                 "berth.node.dir=" + data(node),
                                 "berth.cluster.members=" + members),
                         UTF_8);
-        return new NodeHost(settings, line -> {});
+        return new NodeHost(settings, line -> {}, NodeConfiguration::load);
     }
 
     private List<Integer> locked() {

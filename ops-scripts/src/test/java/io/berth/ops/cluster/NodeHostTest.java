@@ -1,8 +1,8 @@
 package io.berth.ops.cluster;
 
-import static io.berth.testing.Berth.BERTH;
 import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +14,7 @@ import io.berth.node.member.NodeLocks;
 import io.berth.node.member.SkipProperty;
 import io.berth.node.storage.EpochFiles;
 import io.berth.ops.cluster.EventRestore.Choice;
+import io.berth.ops.install.MemberSettings;
 import io.berth.ops.local.NodeFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,7 +62,7 @@ class NodeHostTest {
     }
 
     private NodeHost host(final int node) {
-        return new NodeHost(settings(node), said::add);
+        return new NodeHost(settings(node), said::add, NodeConfiguration::load);
     }
 
     private Map<String, Object> restore(final int node, final Path from, final Choice events) {
@@ -198,7 +199,7 @@ class NodeHostTest {
         final Path backup = dir.resolve("backup");
         host(0).backup(backup);
 
-        assertRefused("berth events init", () -> restore(1, backup, Choice.NONE));
+        assertRefused("or give --without-events", () -> restore(1, backup, Choice.NONE));
         final Path member = addMember(1);
         Files.writeString(
                 Files.createDirectories(member.resolve("cluster")).resolve("recording.log"),
@@ -239,9 +240,24 @@ class NodeHostTest {
                 "back up a host that has an event store member");
     }
 
-    private Path addMember(final int node) {
-        BERTH.ok("events init --node", settings(node));
-        return data(node).resolve("events");
+    @Test
+    void shouldNotLeaveOutAMemberThatOnlyThePlatformCanRead() throws IOException {
+        addMember(0);
+
+        assertRefused(
+                "install the package 'berth'",
+                () -> new NodeHost(settings(0), said::add).backup(dir.resolve("backup")));
+
+        assertFalse(Files.exists(dir.resolve("backup")));
+    }
+
+    /** A member's settings have the form of a node's. */
+    private Path addMember(final int node) throws IOException {
+        final Path member = data(node).resolve("events");
+        Files.writeString(
+                MemberSettings.fileFor(settings(node)),
+                Files.readString(settings(node)).replace(data(node).toString(), member.toString()));
+        return Files.createDirectory(member);
     }
 
     private static String logIn(final Path data) throws IOException {

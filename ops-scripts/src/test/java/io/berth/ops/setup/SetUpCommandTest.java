@@ -148,20 +148,6 @@ class SetUpCommandTest {
         assertEquals(expected, new HostSettings(file()).stored("berth.http.address"));
     }
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "192.0.2.1,192.0.2.2 | 0=192.0.2.1:20150,1=192.0.2.2:20150",
-                "127.0.0.1:7000,127.0.0.1:7040 | 0=127.0.0.1:7045,1=127.0.0.1:7085",
-                "127.0.0.1:65530 | 0=127.0.0.1:65490"
-            })
-    void shouldGiveTheEventStorePortsThatNoNodeHas(final String nodes, final String members) {
-        run(0, "node init --open --allow-clear-text --id 0 --nodes " + nodes);
-
-        assertEquals(members, MemberSettings.load(MemberSettings.fileFor(file())).ingress());
-    }
-
     @Test
     void shouldRecordTheChoiceOfClearTextAlsoInAnExistingFile() throws IOException {
         final String init = "node init --open --id 0 --nodes " + NODES;
@@ -172,30 +158,6 @@ class SetUpCommandTest {
         run(0, init + " --allow-clear-text");
 
         assertEquals("off", new HostSettings(file()).stored("berth.links"));
-    }
-
-    @Test
-    void shouldMoveOnlyTheMemberWhoseNodeHasMoved() throws IOException {
-        run(0, "node init --open --allow-clear-text --id 0 --nodes " + NODES);
-        final Path member = MemberSettings.fileFor(file());
-        Files.writeString(member, Files.readString(member).replace("2:20150", "2:7000"));
-
-        run(0, "node init --update --id 0 --nodes 192.0.2.9,192.0.2.2,192.0.2.3");
-
-        assertEquals(
-                "0=192.0.2.9:20150,1=192.0.2.2:7000,2=192.0.2.3:20150",
-                MemberSettings.load(member).ingress());
-        assertEquals("192.0.2.9:20151", new HostSettings(member).stored("berth.http.address"));
-    }
-
-    @Test
-    void shouldAdmitWorkersToTheEventStoreInBothDirections() {
-        final String output = run(0, "node init --open --nodes 127.0.0.1");
-
-        assertHas(
-                output,
-                "TCP 20150 nodes, workers, front ends",
-                "UDP " + SetUpCommand.ephemeralPorts() + " nodes, workers");
     }
 
     @Test

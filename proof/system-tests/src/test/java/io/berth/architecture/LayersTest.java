@@ -96,9 +96,9 @@ class LayersTest {
             relay         BASE client worker front-end
             test-cluster  BASE client code-store function-api cluster-node worker
             worker-library BASE client function-api worker
-            ops-scripts   BASE client code-store event-client http-routes catalog templates
-            ops-scripts   images builds deployments isolation authority cluster-node worker front-end event-store registry
-            ops-scripts   relay runtimes
+            ops-scripts   BASE client code-store http-routes catalog authority cluster-node worker front-end registry relay
+            commands      BASE client code-store event-client http-routes catalog templates images builds deployments
+            commands      api isolation runtimes cluster-node worker front-end event-store ops-scripts
             history       worker
             benchmarks    PROOF
             simulation    PROOF worker history

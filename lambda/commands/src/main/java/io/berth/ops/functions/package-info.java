@@ -1,0 +1,2 @@
+/** The commands and options that give a function its code, and rollouts. */
+package io.berth.ops.functions;
