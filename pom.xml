@@ -32,6 +32,7 @@
     <module>libraries/http-routes</module>
     <module>lambda/images</module>
     <module>libraries/catalog</module>
+    <module>lambda/functions</module>
     <module>lambda/templates</module>
     <module>lambda/builds</module>
     <module>lambda/deployments</module>
@@ -127,6 +128,7 @@
     <dependencies>
       <dependency><groupId>io.berth</groupId><artifactId>sbe-schemas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>images</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>functions</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>builds</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>deployments</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>catalog</artifactId><version>${project.version}</version></dependency>

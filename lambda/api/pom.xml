@@ -13,7 +13,7 @@
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>front-end</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>event-client</artifactId></dependency>
-    <dependency><groupId>io.berth</groupId><artifactId>images</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>functions</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>deployments</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>front-end</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>

@@ -11,7 +11,7 @@
   <artifactId>deployments</artifactId>
 
   <dependencies>
-    <dependency><groupId>io.berth</groupId><artifactId>catalog</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>functions</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>templates</artifactId></dependency>
   </dependencies>
 </project>

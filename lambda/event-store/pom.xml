@@ -15,7 +15,9 @@
     <dependency><groupId>io.berth</groupId><artifactId>cluster-node</artifactId></dependency>
     <!-- The leader calls functions as a front end does. -->
     <dependency><groupId>io.berth</groupId><artifactId>invoker</artifactId></dependency>
-    <dependency><groupId>io.berth</groupId><artifactId>catalog</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>functions</artifactId></dependency>
+    <!-- It does the registry's tasks that concern events. -->
+    <dependency><groupId>io.berth</groupId><artifactId>registry</artifactId></dependency>
     <dependency>
       <groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version>
       <classifier>${rocksdb.classifier}</classifier>

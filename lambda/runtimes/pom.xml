@@ -17,7 +17,7 @@
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>worker</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>event-client</artifactId></dependency>
-    <dependency><groupId>io.berth</groupId><artifactId>code-store</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>images</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>isolation</artifactId></dependency>
     <!-- Runs Java functions that were written for Lambda, in their sandboxes; the worker only copies its jars. -->
     <dependency>

@@ -12,7 +12,7 @@
 
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>code-store</artifactId></dependency>
-    <dependency><groupId>io.berth</groupId><artifactId>event-client</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>http-routes</artifactId></dependency>
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version>

@@ -13,9 +13,6 @@
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>control</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
-    <!-- The layers of container images may be compressed with zstd. -->
-    <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -7,11 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.berth.code.Archive;
 import io.berth.code.CodeClient;
 import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
-import io.berth.code.SourceTree;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlException;
 import io.berth.node.TestCluster;
@@ -100,12 +98,12 @@ class CodeRoutesTest {
         servers.get(2).close();
         final byte[] noise = new byte[1_200_000];
         new Random(1).nextBytes(noise);
-        final Archive archive =
-                new SourceTree(Files.write(dir.resolve("noise"), noise)).pack(dir.resolve("zip"));
+        final Path file = Files.write(dir.resolve("noise"), noise);
+        final String digest = Sha256.of(noise);
 
-        as(null).put("shop", archive);
+        as(null).put("shop", digest, file);
 
-        assertTrue(stores.get(1).has(new CodeKey("shop", archive.digest())));
+        assertTrue(stores.get(1).has(new CodeKey("shop", digest)));
         servers.get(1).close();
         final CodeClient twice =
                 new CodeClient(
@@ -114,8 +112,8 @@ class CodeRoutesTest {
         final String line =
                 assertThrows(IOException.class, () -> twice.put("shop", DOCUMENT)).getMessage();
         assertTrue(line.startsWith("only 1 of 3 nodes") && line.contains(address(2)), line);
-        twice.download("shop", archive.digest(), dir.resolve("back"));
-        assertEquals(-1, Files.mismatch(archive.file(), dir.resolve("back")));
+        twice.download("shop", digest, dir.resolve("back"));
+        assertEquals(-1, Files.mismatch(file, dir.resolve("back")));
     }
 
     @Test
@@ -231,17 +229,17 @@ class CodeRoutesTest {
         quotaMb = 1;
         final byte[] noise = new byte[1_200_000];
         new Random(1).nextBytes(noise);
-        final Archive archive =
-                new SourceTree(Files.write(dir.resolve("noise"), noise)).pack(dir.resolve("zip"));
+        final Path file = Files.write(dir.resolve("noise"), noise);
+        final String digest = Sha256.of(noise);
 
         final ControlException refusal =
-                assertThrows(ControlException.class, () -> as(null).put("shop", archive));
+                assertThrows(ControlException.class, () -> as(null).put("shop", digest, file));
         assertEquals(ControlException.FULL, refusal.status());
         assertTrue(refusal.getMessage().contains("its quota of 1 MB"), refusal.getMessage());
         assertEquals(List.of(), CodeStore.filesOf(cell.configuration(0).nodeDir()));
 
         quotaMb = 2;
-        as(null).put("shop", archive);
+        as(null).put("shop", digest, file);
         quotaMb = 1;
         assertEquals(KEY.digest(), as(null).put("shop", DOCUMENT));
     }

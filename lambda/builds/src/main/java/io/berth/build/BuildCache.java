@@ -1,12 +1,12 @@
 package io.berth.build;
 
-import io.berth.code.Archive;
 import io.berth.code.BadCode;
 import io.berth.code.FileTrees;
-import io.berth.code.SourceTree;
-import io.berth.code.StoredImage;
 import io.berth.image.ImageArchive;
 import io.berth.image.ResolvedImage;
+import io.berth.packaging.Archive;
+import io.berth.packaging.SourceTree;
+import io.berth.packaging.StoredImage;
 import io.berth.storage.PrivateFiles;
 import io.berth.storage.Sha256;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.berth.build;
 
-import io.berth.code.Archive;
 import io.berth.code.BadCode;
 import io.berth.code.RuntimeLabels;
 import io.berth.errors.Errors;
+import io.berth.packaging.Archive;
 import io.berth.storage.Sha256;
 import io.berth.templates.BuildSettings;
 import io.berth.templates.BuildStep;

@@ -1,7 +1,7 @@
 package io.berth.build;
 
-import io.berth.code.Archive;
 import io.berth.code.RuntimeLabels;
+import io.berth.packaging.Archive;
 import io.berth.templates.SourceTimes;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.berth.build;
 
-import io.berth.code.SourceTree;
-import io.berth.code.Utf8Paths;
+import io.berth.packaging.SourceTree;
+import io.berth.packaging.Utf8Paths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

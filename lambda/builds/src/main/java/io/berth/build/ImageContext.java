@@ -1,9 +1,9 @@
 package io.berth.build;
 
 import io.berth.code.FileTrees;
-import io.berth.code.SourceTree;
 import io.berth.config.TextFile;
 import io.berth.json.Json;
+import io.berth.packaging.SourceTree;
 import io.berth.storage.Sha256;
 import io.berth.templates.CodeSpec;
 import java.io.IOException;

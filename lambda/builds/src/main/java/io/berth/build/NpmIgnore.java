@@ -2,8 +2,8 @@ package io.berth.build;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.code.BadCode;
-import io.berth.code.Utf8Paths;
 import io.berth.errors.Errors;
+import io.berth.packaging.Utf8Paths;
 import io.berth.templates.BuildSettings;
 import java.io.IOException;
 import java.nio.file.Files;

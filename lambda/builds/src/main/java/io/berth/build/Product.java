@@ -2,8 +2,8 @@ package io.berth.build;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.berth.code.Archive;
-import io.berth.code.SourceTree;
+import io.berth.packaging.Archive;
+import io.berth.packaging.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

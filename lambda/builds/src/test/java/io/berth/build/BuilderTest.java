@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.code.Archive;
 import io.berth.code.FileTrees;
-import io.berth.code.SourceTree;
+import io.berth.packaging.Archive;
+import io.berth.packaging.SourceTree;
 import io.berth.testing.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.berth.code.Archive;
 import io.berth.code.FileTrees;
+import io.berth.packaging.Archive;
 import io.berth.templates.BuildSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;

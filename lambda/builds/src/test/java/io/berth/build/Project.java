@@ -3,7 +3,7 @@ package io.berth.build;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.berth.code.Archive;
+import io.berth.packaging.Archive;
 import io.berth.storage.Sha256;
 import io.berth.templates.BuildSettings;
 import io.berth.testing.Program;

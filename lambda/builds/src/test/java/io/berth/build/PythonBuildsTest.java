@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
-import io.berth.code.Archive;
 import io.berth.code.RuntimeLabels;
+import io.berth.packaging.Archive;
 import io.berth.storage.Sha256;
 import io.berth.testing.Zip;
 import java.io.IOException;

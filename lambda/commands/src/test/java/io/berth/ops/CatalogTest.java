@@ -16,8 +16,8 @@ import io.berth.events.InvokeConfig;
 import io.berth.events.Schedule;
 import io.berth.events.Target;
 import io.berth.events.state.Command;
+import io.berth.functions.LambdaCatalog;
 import io.berth.placement.state.FeatureLevel;
-import io.berth.schemas.protocol.BookingMode;
 import io.berth.wire.Qualifier;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -210,23 +210,12 @@ class CatalogTest {
         cluster.api("DELETE", "f/aliases/live", "").ok();
         assertEquals(
                 List.of(Target.of(TENANT, "f")),
-                cluster.catalog.events.store.configs(TENANT, "f").stream()
+                LambdaCatalog.of(cluster.catalog).events.store.configs(TENANT, "f").stream()
                         .map(InvokeConfig::target)
                         .toList());
         cluster.berth("functions delete f").ok();
-        assertEquals(List.of(), cluster.catalog.events.store.configs(TENANT, "f"));
-    }
-
-    @Test
-    void shouldApplyOptionsOneByOneAtFeatureLevelTwo() throws IOException {
-        cluster.close();
-        cluster = new MemoryCluster(2);
         assertEquals(
-                "1",
-                cluster.create("f", code, ",'Publish':true").ok().json().get("Version").asText());
-        cluster.berth("functions set f --per-sandbox 4 --bookings off").ok();
-        assertEquals(4, cluster.catalog.find(NAME).perSandbox());
-        assertEquals(BookingMode.OFF, cluster.catalog.find(NAME).bookings().mode());
+                List.of(), LambdaCatalog.of(cluster.catalog).events.store.configs(TENANT, "f"));
     }
 
     @Test
@@ -287,14 +276,15 @@ class CatalogTest {
     void shouldDropAQueueOfAnEarlierReleaseAfterAnInterruptedRollback() {
         cluster.berth("functions create f --code", code).ok();
         cluster.berth("functions set f --dead-letter-queue", arnOf("q")).ok();
-        cluster.catalog.events.store.setDeadLetter(TENANT, "f", arnOf("q"));
+        LambdaCatalog.of(cluster.catalog).events.store.setDeadLetter(TENANT, "f", arnOf("q"));
         atStep(
                 4,
                 () -> {
                     throw new AdminException("the process is dead");
                 });
         assertSays(1, "dead", cluster.berth("functions rollback f"));
-        cluster.events.follow(Target.of(TENANT, "f"), cluster.catalog.deadLetterQueue(NAME));
+        cluster.events.follow(
+                Target.of(TENANT, "f"), LambdaCatalog.of(cluster.catalog).deadLetterQueue(NAME));
         assertEquals("", cluster.events.fail(Target.of(TENANT, "f")).queue());
     }
 

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.aws.FunctionName;
-import io.berth.catalog.ImportNotes;
-import io.berth.catalog.ImportStatus;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
-import io.berth.code.ImageConfig;
 import io.berth.code.RuntimeLabels;
+import io.berth.functions.ImportNotes;
+import io.berth.functions.ImportStatus;
 import io.berth.ops.MemoryCluster.Result;
+import io.berth.packaging.ImageConfig;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.testing.Eventually;
 import java.io.IOException;

@@ -16,7 +16,6 @@ import io.berth.client.ClusterHandle;
 import io.berth.client.MemoryBalancer;
 import io.berth.code.CodeClient;
 import io.berth.code.Manifest;
-import io.berth.code.SourceTree;
 import io.berth.control.ControlException;
 import io.berth.control.ControlRequest;
 import io.berth.control.ControlRoute;
@@ -37,12 +36,14 @@ import io.berth.front.http.HttpLimits;
 import io.berth.front.http.Routes;
 import io.berth.front.lookup.LeaderWatch;
 import io.berth.front.page.DetailsRoute;
+import io.berth.functions.LambdaCatalog;
 import io.berth.image.Registries;
 import io.berth.image.RegistrySettings;
 import io.berth.json.Json;
 import io.berth.metrics.HttpServers;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.ConnectOptions;
+import io.berth.packaging.SourceTree;
 import io.berth.testing.Http;
 import io.berth.testing.Program;
 import io.berth.wire.AccessList;
@@ -123,7 +124,8 @@ final class MemoryCluster implements AutoCloseable {
         catalog = session().catalog(warning -> {});
         imports = new ImageImports(catalog, new Registries(registries), line -> {});
         final Routes routes = new Routes();
-        final EventApi ofEvents = new EventApi(catalog.events.store, catalog::has);
+        final EventApi ofEvents =
+                new EventApi(LambdaCatalog.of(catalog).events.store, catalog::has);
         new ControlPlane(catalog, new FunctionDirectory(catalog, LeaderWatch.OFF), line -> {})
                 .addTo(routes, ofEvents, imports);
         new DetailsRoute(catalog, Hosts.LOCAL, new CodeDetails(catalog)).addTo(routes);

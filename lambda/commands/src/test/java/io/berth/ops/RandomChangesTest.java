@@ -13,6 +13,7 @@ import io.berth.client.AdminException;
 import io.berth.client.FunctionSettings;
 import io.berth.code.Manifest;
 import io.berth.events.Target;
+import io.berth.functions.LambdaCatalog;
 import io.berth.ops.MemoryCluster.Result;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.wire.Qualifier;
@@ -135,7 +136,7 @@ class RandomChangesTest {
                     result::toString);
         }
         final String copied = cluster.events.view.deadLetter(LATEST);
-        cluster.events.follow(LATEST, cluster.catalog.deadLetterQueue(NAME));
+        cluster.events.follow(LATEST, LambdaCatalog.of(cluster.catalog).deadLetterQueue(NAME));
         if (!copied.equals(cluster.events.view.deadLetter(LATEST))) {
             assertTrue(hasCrashed, "an event store of release 0.3 would have kept " + copied);
             corrections++;

@@ -2,7 +2,6 @@ package io.berth.deploy;
 
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
-import io.berth.catalog.LayerCatalog;
 import io.berth.catalog.SecretCatalog;
 import io.berth.catalog.SiteCatalog;
 import io.berth.catalog.StoredFunction;
@@ -10,6 +9,8 @@ import io.berth.catalog.TenantStorage;
 import io.berth.client.FunctionInfo;
 import io.berth.errors.Failure;
 import io.berth.events.EventClient;
+import io.berth.functions.LambdaCatalog;
+import io.berth.functions.LayerCatalog;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -33,7 +34,7 @@ public final class AppCluster {
         this.catalog = catalog;
         this.tenant = tenant;
         this.notices = notices;
-        events = catalog.events.store;
+        events = LambdaCatalog.of(catalog).events.store;
         apps = new AppCatalog(catalog.storage, tenant);
         secrets = new SecretCatalog(catalog, tenant);
         layers = new LayerCatalog(catalog.storage);
@@ -66,7 +67,7 @@ public final class AppCluster {
     /** Returns whether a schedule will set the alias's provisioned concurrency. */
     boolean isScheduled(final String function, final String alias) {
         if (scheduled == null) {
-            scheduled = catalog.events.provisionedBySchedule(tenant);
+            scheduled = LambdaCatalog.of(catalog).events.provisionedBySchedule(tenant);
         }
         return scheduled.contains(Release.qualified(function, alias));
     }

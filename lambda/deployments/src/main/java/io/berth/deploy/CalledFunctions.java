@@ -3,6 +3,7 @@ package io.berth.deploy;
 import io.berth.events.EventStoreException;
 import io.berth.events.Outcome;
 import io.berth.events.Page;
+import io.berth.functions.LambdaCatalog;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Optional;
@@ -27,8 +28,10 @@ final class CalledFunctions {
         try {
             Page.all(
                             cursor ->
-                                    cluster.catalog.events.quick.schedules(
-                                            cluster.tenant, "", cursor, Page.MAX_ITEMS))
+                                    LambdaCatalog.of(cluster.catalog)
+                                            .events
+                                            .quick
+                                            .schedules(cluster.tenant, "", cursor, Page.MAX_ITEMS))
                     .forEach(one -> names.add(one.schedule().target().qualifiedName()));
             cluster.events
                     .sources()

@@ -1,12 +1,13 @@
 package io.berth.deploy;
 
 import io.berth.aws.FunctionName;
-import io.berth.catalog.EventSettings;
 import io.berth.errors.Failure;
 import io.berth.events.EventStoreException;
 import io.berth.events.InvokeConfig;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
+import io.berth.functions.EventSettings;
+import io.berth.functions.LambdaCatalog;
 import io.berth.templates.FunctionSpec;
 import java.io.IOException;
 import java.util.HashSet;
@@ -149,12 +150,16 @@ final class EventChanges {
         possible.add(
                 cluster == null
                         ? ""
-                        : cluster.catalog.deadLetterQueue(cluster.nameOf(spec.name())));
+                        : LambdaCatalog.of(cluster.catalog)
+                                .deadLetterQueue(cluster.nameOf(spec.name())));
         if (cluster != null) {
             plan.attempt(
                     spec.position(),
                     resource,
-                    () -> cluster.catalog.events.checkDeadLetterQueue(cluster.tenant, queue));
+                    () ->
+                            LambdaCatalog.of(cluster.catalog)
+                                    .events
+                                    .checkDeadLetterQueue(cluster.tenant, queue));
         }
         final Step step = () -> confirm(cluster.nameOf(spec.name()), queue);
         if (possible.equals(Set.of(""))) {
@@ -170,7 +175,8 @@ final class EventChanges {
     }
 
     private void confirm(final FunctionName name, final String queue) {
-        final Optional<String> failure = cluster.catalog.events.confirmDeadLetterQueue(name, queue);
+        final Optional<String> failure =
+                LambdaCatalog.of(cluster.catalog).events.confirmDeadLetterQueue(name, queue);
         if (failure.isPresent()) {
             throw new Failure(failure.get());
         }

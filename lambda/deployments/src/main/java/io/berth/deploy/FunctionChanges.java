@@ -1,24 +1,26 @@
 package io.berth.deploy;
 
 import io.berth.catalog.Change;
-import io.berth.catalog.FunctionDefinition;
 import io.berth.catalog.FunctionFiles;
 import io.berth.catalog.StoredFunction;
 import io.berth.catalog.TenantIsolationMode;
 import io.berth.client.FunctionSettings;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.FunctionSetting;
-import io.berth.code.ImageConfig;
 import io.berth.code.Layer;
 import io.berth.code.LogSettings;
 import io.berth.code.Manifest;
 import io.berth.code.RuntimeLabels;
 import io.berth.code.SecretReference;
-import io.berth.code.StoredImage;
 import io.berth.concurrent.Await;
 import io.berth.events.EventStoreException;
 import io.berth.events.Page;
 import io.berth.events.Target;
+import io.berth.functions.FunctionDefinition;
+import io.berth.functions.LambdaCatalog;
+import io.berth.packaging.Archive;
+import io.berth.packaging.ImageConfig;
+import io.berth.packaging.StoredImage;
 import io.berth.templates.FunctionSpec;
 import io.berth.text.PlainText;
 import io.berth.wire.Qualifier;
@@ -189,7 +191,7 @@ final class FunctionChanges {
             throws IOException {
         final Release.Code code = codeOf(spec, now);
         final List<Layer> own = layers.of(spec, now == null ? List.of() : now.options().layers());
-        Layer.checkTotal(own, code.unpackedBytes());
+        Archive.checkTotal(own, code.unpackedBytes());
         final FunctionSpec.Logging logging = spec.logging();
         final long reserved =
                 spec.reservedConcurrency() == null
@@ -268,7 +270,7 @@ final class FunctionChanges {
     }
 
     private StoredImage imageOf(final Release.Code code) throws IOException {
-        return cluster.catalog.code.image(cluster.tenant, code.archive());
+        return StoredImage.read(cluster.catalog.code, cluster.tenant, code.archive());
     }
 
     private static String levelOf(final String given) {
@@ -380,7 +382,12 @@ final class FunctionChanges {
 
     private boolean hasDueEvents(final String name) {
         try {
-            return Page.all(cursor -> cluster.catalog.events.quick.queues(cluster.tenant, cursor))
+            return Page.all(
+                            cursor ->
+                                    LambdaCatalog.of(cluster.catalog)
+                                            .events
+                                            .quick
+                                            .queues(cluster.tenant, cursor))
                     .filter(queue -> queue.function().equals(name))
                     .anyMatch(
                             it -> it.counts().running() > 0 || it.overdueMs() > 0 && !it.paused());

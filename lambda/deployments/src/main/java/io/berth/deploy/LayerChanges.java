@@ -1,9 +1,9 @@
 package io.berth.deploy;
 
-import io.berth.catalog.LayerVersion;
-import io.berth.code.Archive;
 import io.berth.code.Layer;
-import io.berth.code.LayerName;
+import io.berth.functions.LayerVersion;
+import io.berth.packaging.Archive;
+import io.berth.packaging.LayerName;
 import io.berth.templates.FunctionSpec;
 import io.berth.templates.LayerSpec;
 import java.io.IOException;

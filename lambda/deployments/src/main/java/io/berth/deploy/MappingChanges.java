@@ -2,13 +2,13 @@ package io.berth.deploy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.catalog.EventSettings;
 import io.berth.errors.Failure;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
 import io.berth.events.MappingInfo;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
+import io.berth.functions.EventSettings;
 import io.berth.templates.MappingSpec;
 import java.io.IOException;
 import java.util.List;

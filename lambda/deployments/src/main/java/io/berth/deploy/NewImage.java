@@ -1,11 +1,11 @@
 package io.berth.deploy;
 
-import io.berth.catalog.ImagePreparation;
 import io.berth.client.FunctionSettings;
-import io.berth.code.StoredImage;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
+import io.berth.functions.ImagePreparation;
+import io.berth.packaging.StoredImage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

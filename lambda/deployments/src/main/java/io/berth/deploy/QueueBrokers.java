@@ -1,12 +1,12 @@
 package io.berth.deploy;
 
 import io.berth.aws.Arn;
-import io.berth.catalog.EventSettings;
 import io.berth.events.Broker;
 import io.berth.events.EventStoreException;
 import io.berth.events.Outcome;
 import io.berth.events.QueueArn;
 import io.berth.events.SourceClient;
+import io.berth.functions.EventSettings;
 import io.berth.templates.QueueBroker;
 import java.util.HashMap;
 import java.util.List;

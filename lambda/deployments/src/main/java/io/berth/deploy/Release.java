@@ -1,9 +1,9 @@
 package io.berth.deploy;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.berth.code.Archive;
-import io.berth.code.StoredImage;
 import io.berth.events.Schedule;
+import io.berth.packaging.Archive;
+import io.berth.packaging.StoredImage;
 import io.berth.routes.Site;
 import io.berth.templates.Application;
 import io.berth.templates.FunctionSpec;

@@ -1,11 +1,11 @@
 package io.berth.deploy;
 
-import io.berth.catalog.EventSettings;
 import io.berth.errors.Failure;
 import io.berth.events.Outcome;
 import io.berth.events.Schedule;
 import io.berth.events.ScheduleInfo;
 import io.berth.events.timetable.Timetable;
+import io.berth.functions.EventSettings;
 import java.io.IOException;
 import java.util.Optional;
 

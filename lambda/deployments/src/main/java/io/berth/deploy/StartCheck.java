@@ -1,10 +1,10 @@
 package io.berth.deploy;
 
-import io.berth.catalog.WorkerLabels;
 import io.berth.client.AdminReply;
 import io.berth.client.FunctionSettings;
 import io.berth.client.TenantInfo;
 import io.berth.errors.Failure;
+import io.berth.functions.WorkerLabels;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;

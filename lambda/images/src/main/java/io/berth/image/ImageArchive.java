@@ -2,8 +2,8 @@ package io.berth.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.berth.code.StoredImage;
 import io.berth.json.Json;
+import io.berth.packaging.StoredImage;
 import io.berth.storage.Sha256;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,9 +2,9 @@ package io.berth.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.code.BadCode;
-import io.berth.code.ImageConfig;
 import io.berth.code.RuntimeLabels;
-import io.berth.code.StoredImage;
+import io.berth.packaging.ImageConfig;
+import io.berth.packaging.StoredImage;
 import io.berth.storage.Sha256;
 import io.berth.text.PlainText;
 import java.io.IOException;

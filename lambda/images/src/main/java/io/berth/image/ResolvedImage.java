@@ -1,10 +1,10 @@
 package io.berth.image;
 
 import io.berth.code.BulkInput;
-import io.berth.code.ImageConfig;
-import io.berth.code.ImageLayer;
-import io.berth.code.ImageUpload;
-import io.berth.code.StoredImage;
+import io.berth.packaging.ImageConfig;
+import io.berth.packaging.ImageLayer;
+import io.berth.packaging.ImageUpload;
+import io.berth.packaging.StoredImage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package io.berth.image;
 
-import io.berth.code.Scratch;
-import io.berth.code.StoredImage;
 import io.berth.errors.Errors;
+import io.berth.packaging.Scratch;
+import io.berth.packaging.StoredImage;
 import io.berth.storage.Sha256;
 import java.io.EOFException;
 import java.io.IOException;

@@ -5,8 +5,8 @@ import static io.berth.image.SampleImage.store;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.berth.code.ImageLayer;
-import io.berth.code.StoredImage;
+import io.berth.packaging.ImageLayer;
+import io.berth.packaging.StoredImage;
 import io.berth.testing.LoopbackRegistry;
 import io.berth.testing.Program;
 import io.berth.testing.TestImages;

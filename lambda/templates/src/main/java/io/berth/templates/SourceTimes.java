@@ -1,6 +1,6 @@
 package io.berth.templates;
 
-import io.berth.code.SourceTree;
+import io.berth.packaging.SourceTree;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;

@@ -3,7 +3,7 @@ package io.berth.templates;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.code.ImageConfig;
+import io.berth.packaging.ImageConfig;
 import io.berth.templates.project.Templates;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,25 +1,23 @@
 package io.berth.catalog;
 
 import io.berth.aws.FunctionName;
-import io.berth.client.AdminClient;
 import io.berth.client.AdminReply;
 import io.berth.client.ClusterHandle;
-import io.berth.client.DeployOptions;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.client.Handovers;
 import io.berth.code.CodeClient;
-import io.berth.code.FunctionSetting;
 import io.berth.code.Manifest;
 import io.berth.control.AnyNode;
 import io.berth.errors.Failure;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.NameText;
 import io.berth.wire.Qualifier;
-import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -35,36 +33,44 @@ public final class Catalog {
     public final CodeClient code;
     public final TenantStorage storage;
     public final FunctionFiles files;
-    public final EventSettings events;
-    public final ImageCatalog images = new ImageCatalog(this);
-    public final ImportNotes imports = new ImportNotes(this);
+
     public final TenantIsolationMode tenantIsolation = new TenantIsolationMode(this);
-    private final LayerCatalog layers;
+    private final CatalogExtension extension;
     private final Retries retries = new Retries();
     private Consumer<FunctionName> onChange = name -> {};
 
-    /** A blocking use of the layers. */
-    public interface LayerUse<T> {
-        T of(LayerCatalog layers) throws IOException;
-    }
-
-    public Catalog(final Admin admin, final ClusterHandle cluster, final EventSettings events) {
+    /**
+     * @param timeout how long a request waits for the event store.
+     * @param isServer whether the process lives on, so that it can cache more and finish work in
+     *     the background.
+     */
+    public Catalog(
+            final Admin admin,
+            final ClusterHandle cluster,
+            final Duration timeout,
+            final boolean isServer,
+            final Consumer<String> warnings) {
         this.admin = admin;
-        this.events = events;
         nodes = new AnyNode(cluster.ingress(), cluster::identity);
         code = new CodeClient(cluster.ingress(), cluster::identity);
         storage = TenantStorage.of(code, admin);
-        files = new FunctionFiles(code, events.isServer);
-        layers = new LayerCatalog(storage);
+        files = new FunctionFiles(code, isServer);
+        extension =
+                ServiceLoader.load(CatalogExtension.Provider.class, Catalog.class.getClassLoader())
+                        .findFirst()
+                        .map(
+                                provider ->
+                                        provider.extend(this, cluster, timeout, isServer, warnings))
+                        .orElseGet(() -> new BalancerCatalog(nodes, warnings));
+    }
+
+    public CatalogExtension extension() {
+        return extension;
     }
 
     /** Sets the listener for this catalog's own changes. Call it before the first one. */
     public void onChange(final Consumer<FunctionName> listener) {
         onChange = listener;
-    }
-
-    public <T> T layers(final LayerUse<T> use) {
-        return FunctionFiles.access(() -> use.of(layers));
     }
 
     /** Reads a function, which need not exist. */
@@ -114,11 +120,6 @@ public final class Catalog {
                 .orElseThrow(function.name()::notFound);
     }
 
-    /** Returns the queue of {@code $LATEST}, which all versions use, or an empty string. */
-    public String deadLetterQueue(final FunctionName name) {
-        return queueOf(find(name.withQualifier(null)));
-    }
-
     /**
      * Changes a function, and returns the number of its newest version.
      *
@@ -155,11 +156,7 @@ public final class Catalog {
 
     private Optional<Integer> attempt(
             final FunctionVersions read, final FunctionName name, final Change change) {
-        if (change instanceof final Change.Deploy deploy
-                && !deploy.options().equals(DeployOptions.NONE)
-                && admin.ask(AdminClient::featureLevel) < DeployOptions.FEATURE_LEVEL) {
-            return deployInSteps(read, name, deploy);
-        }
+
         final FunctionInfo current =
                 (change.redeploys() || change.publishes()) && read.exists()
                         ? find(name.withQualifier(null))
@@ -179,13 +176,10 @@ public final class Catalog {
                         : change.redeploys();
         final FunctionVersions admitted =
                 current != null && (changesCode || change.publishes())
-                        ? imports.admit(name, read, current.settings(), change)
+                        ? extension.admit(name, read, current.settings(), change)
                         : read;
         if (changesCode) {
-            // This marks a queue from release 0.3 as a copy, which the store may then remove by
-            // itself.
-            events.offerDeadLetterQueue(
-                    name, () -> queueOf(before).isEmpty() ? null : queueOf(before));
+            extension.beforeNewCode(name, before);
         }
         final Supplier<AdminReply> make =
                 () -> admin.change(client -> checked.make(client.versions(), admitted));
@@ -196,73 +190,9 @@ public final class Catalog {
         }
         require(name, reply);
         if (changesCode) {
-            events.offerDeadLetterQueue(name, () -> changedQueue(name, before, change));
+            extension.afterNewCode(name, before, change);
         }
         return Optional.of(reply.version());
-    }
-
-    private String changedQueue(
-            final FunctionName name, final FunctionInfo before, final Change change) {
-        final String queue =
-                change instanceof final Change.Deploy deploy
-                        ? queueOf(deploy.settings())
-                        : deadLetterQueue(name);
-        return queue.equals(queueOf(before)) ? null : queue;
-    }
-
-    private String queueOf(final FunctionInfo function) {
-        return function == null ? "" : queueOf(function.settings());
-    }
-
-    private String queueOf(final FunctionSettings settings) {
-        final Manifest manifest = files.manifestUnlessLost(settings);
-        return manifest == null ? "" : FunctionSetting.DEAD_LETTER_QUEUE.in(manifest);
-    }
-
-    /** Below feature level 3, each option takes a log entry of its own. */
-    private Optional<Integer> deployInSteps(
-            final FunctionVersions read, final FunctionName name, final Change.Deploy deploy) {
-        final DeployOptions options = deploy.options();
-        if (options.publish()
-                && read.versions().size() > Qualifier.MAX_VERSIONS
-                && makesVersion(read(name), deploy.settings())) {
-            throw new ChangeRejected(name, RejectReason.TOO_MANY_FUNCTIONS);
-        }
-        if (attempt(read, name, new Change.Deploy(deploy.settings())).isEmpty()) {
-            return Optional.empty();
-        }
-        try {
-            if (options.perSandbox() > 0) {
-                require(
-                        name,
-                        admin.change(
-                                it ->
-                                        it.setPerSandbox(
-                                                name.tenant(), name.name(), options.perSandbox())));
-            }
-            if (options.bookings() != null) {
-                require(
-                        name,
-                        admin.change(
-                                it ->
-                                        it.setBookings(
-                                                name.tenant(), name.name(), options.bookings())));
-            }
-            return Optional.of(
-                    options.publish()
-                            ? change(name, now -> publication(now, deploy.settings()))
-                            : 0);
-        } catch (final Failure ex) {
-            throw new Failure(
-                    ex.kind(), ex.getMessage() + "; its code and other settings were deployed");
-        }
-    }
-
-    private Change publication(final StoredFunction function, final FunctionSettings deployed) {
-        if (!describe(function).settings().code().equals(deployed.code())) {
-            throw new ChangeRejected(function.name(), RejectReason.ALREADY_EXISTS);
-        }
-        return Change.PUBLISH;
     }
 
     /**
@@ -325,7 +255,7 @@ public final class Catalog {
     public void delete(final FunctionName name) {
         // A version's number is not used again while its function exists.
         if (name.qualifier() == null || !name.qualifier().matches("\\d+")) {
-            events.requireRemovable(name);
+            extension.requireRemovable(name);
         }
         deleteRegardless(name);
     }
@@ -339,7 +269,7 @@ public final class Catalog {
         } else {
             change(name, Catalog::deletion);
         }
-        events.onDeleted(name);
+        extension.onDeleted(name);
     }
 
     private static Change deletion(final StoredFunction function) {

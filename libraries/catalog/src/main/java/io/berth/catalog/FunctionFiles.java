@@ -91,7 +91,7 @@ public final class FunctionFiles {
     }
 
     /** Saves fetching a manifest that this process has just stored. */
-    void keep(final Manifest stored) {
+    public void keep(final Manifest stored) {
         kept.put(stored.digest() + stored.tenant(), stored.toBytes());
     }
 

@@ -86,7 +86,7 @@ public final class StoredFunction {
     }
 
     /** Stores the notes if they were used, and returns the function with their digest. */
-    FunctionVersions edited(final FunctionFiles files) {
+    public FunctionVersions edited(final FunctionFiles files) {
         return loaded.get() == null
                 ? versions
                 : versions.withDocument(files.store(name.tenant(), notes()));

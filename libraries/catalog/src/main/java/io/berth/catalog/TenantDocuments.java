@@ -85,7 +85,7 @@ public final class TenantDocuments {
     }
 
     /** Returns the object in a field, after replacing anything else with an empty object. */
-    static ObjectNode objectIn(final ObjectNode parent, final String field) {
+    public static ObjectNode objectIn(final ObjectNode parent, final String field) {
         return parent.get(field) instanceof final ObjectNode object
                 ? object
                 : parent.putObject(field);

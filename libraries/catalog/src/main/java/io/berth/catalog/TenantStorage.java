@@ -3,7 +3,8 @@ package io.berth.catalog;
 import io.berth.client.AdminClient;
 import io.berth.client.AdminDocuments;
 import io.berth.client.AdminReply;
-import io.berth.code.Archive;
+import java.nio.file.Path;
+
 import io.berth.code.CodeClient;
 import io.berth.control.ControlException;
 import io.berth.wire.Qualifier;
@@ -37,7 +38,8 @@ public interface TenantStorage {
     /** Stores a document and returns its digest. */
     String put(String tenant, byte[] document) throws IOException;
 
-    void put(String tenant, Archive archive) throws IOException;
+    /** Stores a zip. */
+    void put(String tenant, String digest, Path file) throws IOException;
 
     /** Returns the storage of a running cluster. */
     static TenantStorage of(final CodeClient nodes, final Admin admin) {
@@ -94,8 +96,9 @@ public interface TenantStorage {
             }
 
             @Override
-            public void put(final String tenant, final Archive archive) throws IOException {
-                nodes.put(tenant, archive);
+            public void put(final String tenant, final String digest, final Path file)
+                    throws IOException {
+                nodes.put(tenant, digest, file);
             }
         };
     }

@@ -1,5 +1,5 @@
 /**
- * Owns functions with their versions, aliases and event settings, and the layers and sites of
- * tenants. Lambda's API, the command line and templates translate into it.
+ * Owns functions with their versions and aliases, and the sites and secrets of tenants. Lambda's
+ * API, the command line and templates translate into it.
  */
 package io.berth.catalog;

@@ -3,10 +3,10 @@ package io.berth.code;
 /** A function's code, handler or environment is invalid. The one-line message gives the remedy. */
 public class BadCode extends IllegalArgumentException {
 
-    /** The code exceeds one of the limits of {@link Archive}. */
+    /** The code exceeds a limit of its size. */
     public static final class TooLarge extends BadCode {
 
-        TooLarge(final String limit) {
+        public TooLarge(final String limit) {
             super(
                     "the code of a function has at most "
                             + limit

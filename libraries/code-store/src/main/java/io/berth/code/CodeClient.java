@@ -88,32 +88,23 @@ public final class CodeClient implements CodeSource {
         return code.digest();
     }
 
-    /** Stores an archive. Nodes keep it while a manifest or a tenant's document refers to it. */
-    public void put(final String tenant, final Archive archive) throws IOException {
-        put(new CodeKey(tenant, archive.digest()), archive.bytes(), archive.file());
-    }
-
-    private void put(final CodeKey code, final long bytes, final Path file) throws IOException {
+    /** Stores a zip or a part of an image. Nodes keep it while a document refers to it. */
+    public void put(final String tenant, final String digest, final Path file) throws IOException {
         new MajorityUpload(
-                        code,
-                        bytes,
+                        new CodeKey(tenant, digest),
+                        Files.size(file),
                         MajorityUpload.Kind.CODE,
                         () -> Files.newInputStream(file),
                         nodes)
                 .run();
     }
 
-    /** Returns the destination of an {@link ImageUpload}. */
-    public ImageUpload.Sink partsOf(final String tenant) {
-        return (digest, file) -> put(new CodeKey(tenant, digest), Files.size(file), file);
-    }
-
     /**
      * Stores the description of an image, and checks that a majority still has all its layers.
      * Calling it again restarts the time for which nodes keep an image that nothing refers to.
      */
-    public void put(final String tenant, final StoredImage image) throws IOException {
-        put(tenant, image.toBytes(), MajorityUpload.Kind.IMAGE);
+    public void putImage(final String tenant, final byte[] description) throws IOException {
+        put(tenant, description, MajorityUpload.Kind.IMAGE);
     }
 
     @Override
@@ -136,7 +127,7 @@ public final class CodeClient implements CodeSource {
                 code,
                 node -> {
                     try (OutputStream out = new LocalFile(file)) {
-                        copy(node, code, out, Archive.MAX_STORED_BYTES);
+                        copy(node, code, out, CodeStore.MAX_FILE_BYTES);
                     }
                     return file;
                 });

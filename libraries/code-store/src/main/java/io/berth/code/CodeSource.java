@@ -15,11 +15,6 @@ public interface CodeSource {
      */
     void download(String tenant, String digest, Path file) throws IOException;
 
-    /** Returns the image that an image function's {@link Manifest#archive} names. */
-    default StoredImage image(final String tenant, final String archive) throws IOException {
-        return StoredImage.parse(get(tenant, archive));
-    }
-
     /** Returns the manifest with this digest, after checking that it belongs to the tenant. */
     default Manifest manifest(final String tenant, final String digest) throws IOException {
         final Manifest manifest = Manifest.parse(get(tenant, digest));

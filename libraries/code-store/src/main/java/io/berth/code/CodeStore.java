@@ -8,11 +8,13 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -42,6 +44,15 @@ public final class CodeStore {
 
     /** How long unused code is kept if space is short: enough for a deployment to refer to it. */
     public static final long SHORT_GRACE_NS = TimeUnit.MINUTES.toNanos(2);
+
+    /** The maximum length of a file: a zip's unpacked limit, with room for names and headers. */
+    public static final long MAX_FILE_BYTES = 300L << 20;
+
+    /** The length of the parts of an image's layers. Changing it would store them a second time. */
+    public static final int PART_BYTES = 16 << 20;
+
+    /** Tells the description of an image from a zip and from all other documents. */
+    private static final byte[] IMAGE_START = "{\"image\":".getBytes(StandardCharsets.US_ASCII);
 
     private static final long UPLOAD_SILENCE_NS = TimeUnit.MINUTES.toNanos(1);
 
@@ -106,6 +117,13 @@ public final class CodeStore {
         markedNs = clockNs.getAsLong();
     }
 
+    /** Throws {@link BadCode.TooLarge} above {@link #MAX_FILE_BYTES}. */
+    public static void checkLength(final long bytes) {
+        if (bytes > MAX_FILE_BYTES) {
+            throw new BadCode.TooLarge((MAX_FILE_BYTES >> 20) + " MB when zipped");
+        }
+    }
+
     /** Returns the completely stored code files in the directory of a node or a backup. */
     public static List<Path> filesOf(final Path nodeDir) throws IOException {
         return FileTrees.list(nodeDir.resolve(DIRECTORY)).stream()
@@ -128,7 +146,7 @@ public final class CodeStore {
         if (length < 0) {
             throw new IOException("a length must not be negative");
         }
-        Archive.checkZipped(length);
+        checkLength(length);
         final Stored stored = use(key);
         return stored != null && check(stored) ? 0 : beginWithin(quota, key, length);
     }
@@ -264,7 +282,7 @@ public final class CodeStore {
         if (stored == null || stored.mayBeImage && !check(stored)) {
             missing.add(archive);
         } else if (stored.mayBeImage) {
-            final List<CodeKey> parts = keysOf(archive, StoredImage.partsIn(contentOf(stored)));
+            final List<CodeKey> parts = keysOf(archive, partsIn(contentOf(stored)));
             stored.mayBeImage = !parts.isEmpty();
             for (final CodeKey part : parts) {
                 if (use(part) == null) {
@@ -272,6 +290,13 @@ public final class CodeStore {
                 }
             }
         }
+    }
+
+    /** Returns the parts that a stored file names, or none if the file is no image. */
+    private static Set<String> partsIn(final byte[] content) {
+        return Arrays.mismatch(content, IMAGE_START) == IMAGE_START.length
+                ? Manifest.archivesAnywhereIn(content)
+                : Set.of();
     }
 
     /** Retains the files that a new snapshot may refer to until the next snapshot, for backups. */

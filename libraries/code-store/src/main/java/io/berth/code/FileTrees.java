@@ -27,7 +27,7 @@ public final class FileTrees {
     }
 
     /** Creates a directory that sandboxes can read, whatever the process's umask is. */
-    static void createReadable(final Path directory) throws IOException {
+    public static void createReadable(final Path directory) throws IOException {
         Files.setPosixFilePermissions(
                 Files.createDirectory(directory), PosixFilePermissions.fromString("rwxr-xr-x"));
     }

@@ -1,7 +1,7 @@
 package io.berth.code;
 
 import io.berth.storage.Sha256;
-import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * A layer version as a function refers to it. The function keeps the layer's zip even after the
@@ -17,11 +17,13 @@ public record Layer(
     /** The maximum number of layers of a function, as in Lambda. */
     public static final int MAX_PER_FUNCTION = 5;
 
+    private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_-]{1,140}");
+
     /**
      * @throws BadCode if a field is invalid.
      */
     public Layer {
-        LayerName.check(name);
+        checkName(name);
         if (!Sha256.isDigest(archive)) {
             throw new BadCode("a layer needs the digest of an archive");
         }
@@ -38,14 +40,10 @@ public record Layer(
         return name + ':' + version;
     }
 
-    /** Throws {@link BadCode} if the layers and the code are too large together, when unpacked. */
-    public static void checkTotal(final List<Layer> layers, final long codeBytes) {
-        final long total = codeBytes + layers.stream().mapToLong(Layer::unpackedBytes).sum();
-        if (total > Archive.MAX_UNPACKED_BYTES) {
+    public static void checkName(final String name) {
+        if (name == null || !NAME.matcher(name).matches()) {
             throw new BadCode(
-                    ("Function code combined with layers exceeds the maximum allowed size of %d bytes. "
-                                    + "The actual size is at least %d bytes.")
-                            .formatted(Archive.MAX_UNPACKED_BYTES, total));
+                    "a layer's name is 1 to 140 letters, digits, '-' and '_', not '" + name + "'");
         }
     }
 }

@@ -11,11 +11,11 @@ import java.nio.file.Path;
  * A file output stream that throws only {@link FileSystemException}, so that callers can tell a
  * full disk from a failure of the node or archive being read.
  */
-final class LocalFile extends OutputStream {
+public final class LocalFile extends OutputStream {
     private final Path file;
     private final OutputStream out;
 
-    LocalFile(final Path file, final OpenOption... options) throws IOException {
+    public LocalFile(final Path file, final OpenOption... options) throws IOException {
         this.file = file;
         out = Files.newOutputStream(file, options);
     }

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * Everything that a worker needs to run a function in a process. The state machine stores the
  * manifest's digest as the function's code.
  *
- * @param archive the digest of the zip, or of the {@link StoredImage}.
+ * @param archive the digest of the zip, or of the image's description.
  * @param archiveBytes the length of the zip, or of the image's layers.
  * @param handler the entry point, in the form that the {@link FunctionRuntime} expects.
  * @param attributes metadata for deployment tools, of which workers read only {@link #REGION} and
@@ -256,18 +256,6 @@ public record Manifest(
             return archives;
         } catch (final IOException e) {
             return Set.of();
-        }
-    }
-
-    /**
-     * Rejects code that is too large together with its layers.
-     *
-     * @param code null if the function keeps its zip, which then counts with its zipped size.
-     * @throws BadCode if they exceed {@link Archive#MAX_UNPACKED_BYTES}.
-     */
-    public void checkSizeWithLayers(final Archive code) {
-        if (!options.layers().isEmpty()) {
-            Layer.checkTotal(options.layers(), code == null ? archiveBytes : code.unpackedBytes());
         }
     }
 

@@ -17,9 +17,9 @@ import java.util.function.LongSupplier;
  * <p>A lower priority would not do: it has no effect between control groups, and a starved thread
  * would delay the safepoints of its JVM.
  */
-final class PacedInput extends BulkInput {
+public final class PacedInput extends BulkInput {
     /** Hashing or decompressing this much takes less than the time between two pauses. */
-    static final int STEP_BYTES = 16 << 10;
+    public static final int STEP_BYTES = 16 << 10;
 
     static final long WORK_NS = 400_000;
     static final long SHORTEST_PAUSE_NS = 20_000;
@@ -36,7 +36,7 @@ final class PacedInput extends BulkInput {
     private long pauseNs = SHORTEST_PAUSE_NS;
     private long resumedNs;
 
-    PacedInput(final InputStream in) {
+    public PacedInput(final InputStream in) {
         this(in, System::nanoTime, LockSupport::parkNanos);
     }
 
@@ -52,7 +52,7 @@ final class PacedInput extends BulkInput {
      * are small or are zips, for which a cold start may be waiting.
      */
     static InputStream ifPart(final long fileBytes, final InputStream content) {
-        return fileBytes == ImageLayer.PART_BYTES ? new PacedInput(content) : content;
+        return fileBytes == CodeStore.PART_BYTES ? new PacedInput(content) : content;
     }
 
     /** Copies a file of the code store, and returns its digest. */

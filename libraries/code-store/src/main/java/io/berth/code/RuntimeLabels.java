@@ -51,4 +51,9 @@ public final class RuntimeLabels {
                         .map(FunctionRuntime::label)
                         .anyMatch(label::equals);
     }
+
+    /** Returns the labels in a list with commas. */
+    public static Stream<String> split(final String labels) {
+        return Stream.of(labels.split(",")).filter(label -> !label.isEmpty());
+    }
 }

@@ -35,7 +35,7 @@ public record SecretReference(String name, String key) {
     /** Workers build command lines and caches from these variables, or the runtime prints them. */
     private static final Set<String> EXPOSED =
             Set.of(
-                    RuntimeChoice.WRAPPER,
+                    "AWS_LAMBDA_EXEC_WRAPPER",
                     "TMPDIR",
                     "NODE_OPTIONS",
                     "JAVA_TOOL_OPTIONS",

@@ -1,2 +1,2 @@
-/** The code of functions: archives, manifests, the nodes' store and the workers' cache. */
+/** The nodes' store of documents and code, and the manifests by which a node knows what to keep. */
 package io.berth.code;

@@ -100,7 +100,7 @@ class CodeStoreTest {
     @Test
     void shouldKeepWhatTheStateOrItsNewestSnapshotNames() throws IOException {
         final CodeKey archive = put((byte) 1);
-        final CodeKey manifest = put(Zips.manifest("shop", archive.digest()).toBytes());
+        final CodeKey manifest = put(ManifestTest.manifest("shop", archive.digest()).toBytes());
         final CodeKey unnamed = put((byte) 2);
 
         after(CodeStore.GRACE_NS - 1, manifest);
@@ -131,7 +131,7 @@ class CodeStoreTest {
         final List<Layer> layers = List.of(new Layer("a", 1, layer.digest(), 1));
         final CodeKey manifest =
                 put(
-                        Zips.manifest("shop", key((byte) 4).digest())
+                        ManifestTest.manifest("shop", key((byte) 4).digest())
                                 .with(SandboxOptions.DEFAULTS.with(draft -> draft.layers = layers))
                                 .toBytes());
         assertEquals(Set.of(key((byte) 4)), after(CodeStore.GRACE_NS, manifest));
@@ -186,11 +186,14 @@ class CodeStoreTest {
 
     @Test
     void shouldKeepAndRepairTheLayersOfAnImageWhileAFunctionHasIt() throws IOException {
-        final byte[] layer = Tars.of("a");
-        final StoredImage image = new MemoryImages().upload(layer);
-        final CodeKey manifest = put(MemoryImages.manifest("shop", image).toBytes());
-        assertEquals(Set.of(key(image.toBytes())), after(0, manifest));
-        final CodeKey description = put(image.toBytes());
+        final byte[] layer = {1};
+        final byte[] image =
+                "{\"image\":\"\",\"layers\":[{\"parts\":[{\"archive\":\"%s\"}]}]}"
+                        .formatted(key(layer).digest())
+                        .getBytes(StandardCharsets.UTF_8);
+        final CodeKey manifest = put(ManifestTest.manifest("shop", key(image).digest()).toBytes());
+        assertEquals(Set.of(key(image)), after(0, manifest));
+        final CodeKey description = put(image);
         assertEquals(Set.of(key(layer)), after(0, manifest));
         assertFalse(store.hold(description));
 
@@ -208,7 +211,7 @@ class CodeStoreTest {
     @Test
     void shouldMissWhatIsDamagedOrDeleted() throws IOException {
         final CodeKey archive = put((byte) 1);
-        final CodeKey manifest = put(Zips.manifest("shop", archive.digest()).toBytes());
+        final CodeKey manifest = put(ManifestTest.manifest("shop", archive.digest()).toBytes());
         assertEquals(Set.of(), after(0, manifest));
         Files.writeString(file(archive), "rot");
         assertEquals(Set.of(), after(TimeUnit.DAYS.toNanos(1), manifest));

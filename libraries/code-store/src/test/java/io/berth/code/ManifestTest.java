@@ -9,20 +9,18 @@ import io.berth.storage.Sha256;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class ManifestTest {
     private static final String ZEROS = "0".repeat(64);
 
     @Test
     void shouldKeepItsStoredFormAndItsSecrets() throws IOException {
-        final Manifest manifest = Zips.manifest("shop", ZEROS).with(SandboxOptions.LEGACY);
+        final Manifest manifest = manifest("shop", ZEROS).with(SandboxOptions.LEGACY);
 
         assertEquals(
                 ("{'tenant':'shop','runtime':'python','archive':'"
@@ -41,7 +39,7 @@ class ManifestTest {
                         .mapToObj(i -> new Layer("l" + i, i, ("" + i).repeat(64), 10 + i, 20 + i))
                         .toList();
         final Manifest manifest =
-                Zips.manifest("shop", ZEROS)
+                manifest("shop", ZEROS)
                         .with(
                                 new SandboxOptions(
                                         false,
@@ -74,18 +72,6 @@ class ManifestTest {
                 Manifest.parse(manifest.with(SandboxOptions.DEFAULTS).toBytes())
                         .options()
                         .isLegacy());
-    }
-
-    @Test
-    void shouldRefuseCodeThatIsTooLargeWithItsLayers(@TempDir final Path dir) throws IOException {
-        final Layer layer = new Layer("a", 1, ZEROS, 1, Archive.MAX_UNPACKED_BYTES - 1);
-        final Manifest manifest =
-                Zips.manifest("shop", ZEROS)
-                        .with(SandboxOptions.DEFAULTS.with(draft -> draft.layers = List.of(layer)));
-        final Archive twoBytes = Archive.of(Zips.of(dir, "a", "b"));
-
-        manifest.checkSizeWithLayers(Archive.of(Zips.of(dir, "a")));
-        assertThrows(BadCode.class, () -> manifest.checkSizeWithLayers(twoBytes));
     }
 
     @Test
@@ -125,5 +111,16 @@ class ManifestTest {
     private static long liveHeap() {
         System.gc();
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    }
+
+    static Manifest manifest(final String tenant, final String archive) {
+        return new Manifest(
+                tenant,
+                FunctionRuntime.PYTHON,
+                archive,
+                1,
+                "app.handler",
+                Map.of("TOKEN", "s\u00e9cret\n\""),
+                Map.of("role", "r"));
     }
 }

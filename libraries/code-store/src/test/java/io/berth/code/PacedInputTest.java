@@ -63,7 +63,7 @@ class PacedInputTest {
     @Test
     void shouldPaceThePartsOfLayersButNoZips() {
         final InputStream file = InputStream.nullInputStream();
-        assertInstanceOf(PacedInput.class, PacedInput.ifPart(ImageLayer.PART_BYTES, file));
+        assertInstanceOf(PacedInput.class, PacedInput.ifPart(CodeStore.PART_BYTES, file));
         assertSame(file, PacedInput.ifPart(50 << 20, file));
         assertSame(file, PacedInput.ifPart(1 << 20, file));
     }

@@ -3,7 +3,6 @@ package io.berth.ops.admin;
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Admin;
 import io.berth.catalog.Catalog;
-import io.berth.catalog.EventSettings;
 import io.berth.catalog.SiteCatalog;
 import io.berth.client.AdminClient;
 import io.berth.client.AdminException;
@@ -79,11 +78,7 @@ public class AdminSession implements Admin, AutoCloseable {
     public Catalog catalog(final Consumer<String> warnings) {
         if (catalog == null) {
             catalog =
-                    new Catalog(
-                            this,
-                            cluster,
-                            new EventSettings(
-                                    cluster, timeout, false, line -> this.warnings.accept(line)));
+                    new Catalog(this, cluster, timeout, false, line -> this.warnings.accept(line));
         }
         this.warnings = warnings;
         return catalog;

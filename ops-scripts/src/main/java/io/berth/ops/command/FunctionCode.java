@@ -2,7 +2,7 @@ package io.berth.ops.command;
 
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
-import io.berth.catalog.Deployment;
+import io.berth.catalog.FunctionLabels;
 import io.berth.catalog.ServerFunctions;
 import io.berth.client.FunctionSettings;
 import io.berth.code.Manifest;
@@ -66,7 +66,7 @@ public class FunctionCode {
         final FunctionSettings wanted = settings.laidOn(base);
         return cell ->
                 base.kind() == SandboxKind.PROCESS
-                        ? Checks.valid(() -> Deployment.withRuntimeOf(base, wanted))
+                        ? Checks.valid(() -> FunctionLabels.withRuntimeOf(base, wanted))
                         : wanted;
     }
 

@@ -3,7 +3,7 @@ package io.berth.ops.command;
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
 import io.berth.catalog.Change;
-import io.berth.catalog.Deployment;
+import io.berth.catalog.FunctionLabels;
 import io.berth.catalog.ServerFunctions;
 import io.berth.catalog.TenantIsolationMode;
 import io.berth.client.AdminClient;
@@ -74,7 +74,7 @@ public final class FunctionUpdate {
                             s.code = current.code();
                         });
         return current.kind() == SandboxKind.PROCESS
-                ? Checks.valid(() -> Deployment.withRuntimeOf(current, kept))
+                ? Checks.valid(() -> FunctionLabels.withRuntimeOf(current, kept))
                 : kept;
     }
 

@@ -1,7 +1,8 @@
 package io.berth.ops.routes;
 
 import io.berth.catalog.TenantStorage;
-import io.berth.code.Archive;
+import java.nio.file.Path;
+
 import io.berth.storage.Sha256;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ final class MemoryStorage implements TenantStorage {
     }
 
     @Override
-    public void put(final String tenant, final Archive archive) {
+    public void put(final String tenant, final String digest, final Path file) {
         throw new UnsupportedOperationException("sites have no archives");
     }
 }

@@ -1,6 +1,5 @@
 package io.berth.fuzz;
 
-import io.berth.code.Archive;
 import io.berth.code.BadCode;
 import io.berth.code.FileTrees;
 import io.berth.code.FunctionRuntime;
@@ -11,6 +10,7 @@ import io.berth.code.SandboxOptions;
 import io.berth.errors.UserError;
 import io.berth.ops.apps.Glob;
 import io.berth.ops.code.EnvFile;
+import io.berth.packaging.Archive;
 import io.berth.templates.project.ParameterOverrides;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -80,29 +80,33 @@ class LayersTest {
             http-routes   BASE
             event-client  BASE client
             invoker       BASE client
-            templates     BASE code-store event-client http-routes
+            templates     BASE code-store images event-client http-routes
             builds        BASE code-store images templates
-            catalog       BASE client code-store event-client http-routes
+            catalog       BASE client code-store http-routes
+            functions     BASE client code-store images event-client catalog
             deployments   BASE client code-store event-client http-routes catalog templates
+            deployments   images functions
             authority     BASE
             cluster-node  BASE code-store authority
-            registry      BASE client code-store event-client http-routes catalog authority cluster-node
+            registry      BASE client code-store http-routes catalog authority cluster-node
             worker        BASE client function-api
-            runtimes      BASE client code-store event-client function-api isolation worker
+            runtimes      BASE client code-store event-client function-api isolation worker images
             front-end     BASE client code-store http-routes catalog invoker
             api           BASE client code-store event-client http-routes catalog invoker
-            api           front-end templates deployments images
+            api           front-end templates deployments images functions
             event-store   BASE client code-store event-client catalog invoker authority cluster-node
+            event-store   images functions registry
             relay         BASE client worker front-end
             test-cluster  BASE client code-store function-api cluster-node worker
             worker-library BASE client function-api worker
             ops-scripts   BASE client code-store http-routes catalog authority cluster-node worker front-end registry relay
             commands      BASE client code-store event-client http-routes catalog templates images builds deployments
-            commands      api isolation runtimes cluster-node worker front-end event-store ops-scripts
+            commands      api isolation functions runtimes cluster-node worker front-end event-store ops-scripts
             history       worker
             benchmarks    PROOF
             simulation    PROOF worker history
             drills        PROOF code-store event-client http-routes catalog invoker function-api
+            drills        images functions
             drills authority worker runtimes front-end event-store ops-scripts history benchmarks simulation
             """;
 
@@ -185,7 +189,7 @@ class LayersTest {
                                 || access.owner().endsWith(".EventClient")
                                         && access.name().matches("(set|copy)DeadLetter.*");
         assertEquals(
-                Set.of("client", "catalog"),
+                Set.of("client", "catalog", "functions"),
                 ALL.stream()
                         .filter(one -> one.accesses().stream().anyMatch(isChange))
                         .map(CompiledClass::module)

@@ -5,10 +5,10 @@ import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.code.Archive;
 import io.berth.code.FileTrees;
-import io.berth.code.SourceTree;
 import io.berth.concurrent.Await;
+import io.berth.packaging.Archive;
+import io.berth.packaging.SourceTree;
 import io.berth.testing.Berth;
 import io.berth.testing.Output;
 import io.berth.testing.Program;

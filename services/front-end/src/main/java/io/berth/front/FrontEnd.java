@@ -137,7 +137,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         final ClusterHandle handle = new ClusterHandle(settings.ingress(), settings.keyFile());
         cell = new ClusterClients(handle, settings.pipelining(), log, process.worker());
         secondClient = new OnDemandClient(cell::connectForCalls);
-        catalog = settings.extension().catalog(cell, handle, log);
+        catalog = new Catalog(cell, handle, Duration.ofSeconds(10), true, log);
         directory = new FunctionDirectory(catalog, cell.leader());
         health = new HealthRoutes(this, this::hasLeader, System::nanoTime);
         clusterKeys =

@@ -1,8 +1,6 @@
 package io.berth.front;
 
-import io.berth.catalog.Admin;
 import io.berth.catalog.Catalog;
-import io.berth.client.ClusterHandle;
 import io.berth.config.ProcessProperties;
 import io.berth.control.AnyNode;
 import io.berth.front.directory.FunctionDirectory;
@@ -31,9 +29,6 @@ public interface FrontExtension {
      * @throws io.berth.config.ConfigurationException if one is invalid.
      */
     FrontExtension configured(ProcessProperties properties);
-
-    /** Returns the catalog of a front end. */
-    Catalog catalog(Admin admin, ClusterHandle cluster, Consumer<String> log);
 
     /** Creates the platform's part of one front end, without connecting to anything. */
     Platform start(Parts parts);

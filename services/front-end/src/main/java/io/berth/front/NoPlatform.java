@@ -1,9 +1,5 @@
 package io.berth.front;
 
-import io.berth.catalog.Admin;
-import io.berth.catalog.Catalog;
-import io.berth.catalog.EventSettings;
-import io.berth.client.ClusterHandle;
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
 import io.berth.errors.Errors;
@@ -13,10 +9,8 @@ import io.berth.front.http.Routes;
 import io.berth.front.invoke.InvokeRoutes;
 import io.berth.front.page.DetailsRoute;
 import io.berth.front.page.PageRoutes;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Stands in for the Lambda platform, and tells those who need it which package has it. */
@@ -36,13 +30,6 @@ final class NoPlatform implements FrontExtension, FrontExtension.Platform {
             }
         }
         return this;
-    }
-
-    @Override
-    public Catalog catalog(
-            final Admin admin, final ClusterHandle cluster, final Consumer<String> log) {
-        return new Catalog(
-                admin, cluster, new EventSettings(cluster, Duration.ofSeconds(10), true, log));
     }
 
     @Override

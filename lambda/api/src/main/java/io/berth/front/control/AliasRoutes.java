@@ -11,6 +11,7 @@ import io.berth.front.http.NameParser;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
+import io.berth.functions.LambdaCatalog;
 import io.berth.json.Json;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
@@ -141,8 +142,8 @@ final class AliasRoutes {
     }
 
     private int numberOf(final StoredFunction function, final String version) {
-        if (catalog.imports.ofVersion(function.as(version)).isPresent()) {
-            catalog.imports.requireNone(function);
+        if (LambdaCatalog.of(catalog).imports.ofVersion(function.as(version)).isPresent()) {
+            LambdaCatalog.of(catalog).imports.requireNone(function);
         }
         return function.as(version).qualifier().route().version();
     }

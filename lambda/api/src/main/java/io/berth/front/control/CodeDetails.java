@@ -3,11 +3,12 @@ package io.berth.front.control;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.catalog.Catalog;
-import io.berth.catalog.ImportStatus;
 import io.berth.catalog.StoredFunction;
 import io.berth.client.FunctionSettings;
-import io.berth.code.ImageConfig;
 import io.berth.front.page.DetailsRoute;
+import io.berth.functions.ImportStatus;
+import io.berth.functions.LambdaCatalog;
+import io.berth.packaging.ImageConfig;
 
 /** Describes a function's code for the web console, without the values of its variables. */
 public final class CodeDetails implements DetailsRoute.Code {
@@ -35,7 +36,8 @@ public final class CodeDetails implements DetailsRoute.Code {
                     .put("architecture", configuration.architecture())
                     .put(
                             "status",
-                            catalog.imports
+                            LambdaCatalog.of(catalog)
+                                    .imports
                                     .of(function)
                                     .filter(any -> function.name().isLatest())
                                     .map(ImportStatus::text)

@@ -10,13 +10,14 @@ import io.berth.catalog.TenantIsolationMode;
 import io.berth.client.AdminClient;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
-import io.berth.code.Archive;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.NameParser;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
+import io.berth.functions.LambdaCatalog;
 import io.berth.json.Json;
+import io.berth.packaging.Archive;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.Qualifier;
 import java.time.Instant;
@@ -227,7 +228,7 @@ final class ConcurrencyRoutes {
     }
 
     private long layerBytes(final String tenant) {
-        return catalog.layers(layers -> layers.list(tenant)).stream()
+        return LambdaCatalog.of(catalog).layers(layers -> layers.list(tenant)).stream()
                 .mapToLong(version -> version.layer().archiveBytes())
                 .sum();
     }

@@ -1,32 +1,33 @@
 package io.berth.front.control;
 
-import static io.berth.catalog.DeclaredOptions.RUNTIME;
+import static io.berth.functions.DeclaredOptions.RUNTIME;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.Arn;
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
-import io.berth.catalog.DeclaredOptions;
-import io.berth.catalog.FunctionDefinition;
 import io.berth.catalog.FunctionFiles;
-import io.berth.catalog.ImageCatalog;
-import io.berth.catalog.ImageOrigin;
 import io.berth.catalog.ServerFunctions;
 import io.berth.catalog.StoredFunction;
 import io.berth.catalog.TenantIsolationMode;
 import io.berth.client.FunctionSettings;
-import io.berth.code.Archive;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.FunctionSetting;
-import io.berth.code.ImageConfig;
 import io.berth.code.Layer;
 import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
-import io.berth.code.StoredImage;
 import io.berth.front.http.LambdaError;
+import io.berth.functions.DeclaredOptions;
+import io.berth.functions.FunctionDefinition;
+import io.berth.functions.ImageCatalog;
+import io.berth.functions.ImageOrigin;
+import io.berth.functions.LambdaCatalog;
 import io.berth.image.ResolvedImage;
 import io.berth.json.Json;
+import io.berth.packaging.Archive;
+import io.berth.packaging.ImageConfig;
+import io.berth.packaging.StoredImage;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.storage.Sha256;
 import io.berth.wire.Qualifier;
@@ -114,7 +115,8 @@ final class Configuration {
             final StoredImage same =
                     FunctionFiles.access(
                             () ->
-                                    catalog.code.image(
+                                    StoredImage.read(
+                                            catalog.code,
                                             settings().tenant(),
                                             published.definition.former.archive()));
             if (!catalog.makesVersion(
@@ -304,7 +306,7 @@ final class Configuration {
                     json,
                     queues.computeIfAbsent(
                             function.name().name(),
-                            any -> catalog.deadLetterQueue(function.name())));
+                            any -> LambdaCatalog.of(catalog).deadLetterQueue(function.name())));
         }
         if (origin() != null) {
             ImageFields.show(json);
@@ -323,7 +325,8 @@ final class Configuration {
                 listed(function).put("State", "Active").put("LastUpdateStatus", "Successful");
         if (origin() != null) {
             if (function.qualifier().route().version() == 0) {
-                catalog.imports
+                LambdaCatalog.of(catalog)
+                        .imports
                         .of(function)
                         .ifPresent(
                                 status ->

@@ -7,8 +7,9 @@ import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
 import io.berth.code.BadCode;
 import io.berth.code.Layer;
-import io.berth.code.LayerName;
 import io.berth.front.http.LambdaError;
+import io.berth.functions.LambdaCatalog;
+import io.berth.packaging.LayerName;
 import java.util.List;
 
 /** The field {@code Layers} of a function's configuration, and the ARNs of layer versions. */
@@ -52,7 +53,8 @@ final class FunctionLayers {
                                 + ".");
             }
         }
-        return catalog.layers(layers -> layers.resolve(function.tenant(), names, current));
+        return LambdaCatalog.of(catalog)
+                .layers(layers -> layers.resolve(function.tenant(), names, current));
     }
 
     /** Whether the text names a version. Berth's own ARNs may have a region such as "local". */

@@ -4,11 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
 import io.berth.catalog.Change;
-import io.berth.catalog.ImageOrigin;
 import io.berth.catalog.StoredFunction;
 import io.berth.client.DeployOptions;
 import io.berth.client.FunctionSettings;
-import io.berth.code.Archive;
 import io.berth.code.FunctionSetting;
 import io.berth.code.Manifest;
 import io.berth.front.http.LambdaError;
@@ -16,8 +14,11 @@ import io.berth.front.http.NameParser;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
+import io.berth.functions.ImageOrigin;
+import io.berth.functions.LambdaCatalog;
 import io.berth.image.ResolvedImage;
 import io.berth.json.Json;
+import io.berth.packaging.Archive;
 import io.berth.wire.NameText;
 import io.berth.wire.Qualifier;
 import java.util.HashMap;
@@ -174,7 +175,7 @@ final class FunctionRoutes {
         final String arn = input.setting(FunctionSetting.DEAD_LETTER_QUEUE).orElse("");
         StoreErrors.call(
                 () -> {
-                    catalog.events.checkDeadLetterQueue(name.tenant(), arn);
+                    LambdaCatalog.of(catalog).events.checkDeadLetterQueue(name.tenant(), arn);
                     return arn;
                 });
     }
@@ -183,7 +184,7 @@ final class FunctionRoutes {
     private void confirmDeadLetterQueue(
             final FunctionName name, final Input input, final Warnings warnings) {
         input.setting(FunctionSetting.DEAD_LETTER_QUEUE)
-                .flatMap(arn -> catalog.events.confirmDeadLetterQueue(name, arn))
+                .flatMap(arn -> LambdaCatalog.of(catalog).events.confirmDeadLetterQueue(name, arn))
                 .map(why -> "DeadLetterConfig may have no effect until you send it again: " + why)
                 .ifPresent(warnings::add);
     }
@@ -238,7 +239,7 @@ final class FunctionRoutes {
         final Function<StoredFunction, Configuration> wanted =
                 function -> {
                     input.checkRevision(function);
-                    catalog.imports.requireNone(function);
+                    LambdaCatalog.of(catalog).imports.requireNone(function);
                     return Configuration.read(catalog, function)
                             .requirePackageType(true)
                             .take(name, input, warnings);
@@ -282,7 +283,7 @@ final class FunctionRoutes {
                 publishes,
                 function -> {
                     input.checkRevision(function);
-                    catalog.imports.requireNone(function);
+                    LambdaCatalog.of(catalog).imports.requireNone(function);
                     function.revise();
                     return Configuration.read(catalog, function)
                             .take(name, input, warnings)
@@ -340,7 +341,8 @@ final class FunctionRoutes {
     /** Shows the version that an import has announced but not published, for waiters. */
     private Optional<ObjectNode> plannedVersion(final StoredFunction version) {
         final StoredFunction latest = version.as(null);
-        return catalog.imports
+        return LambdaCatalog.of(catalog)
+                .imports
                 .ofVersion(version)
                 .map(
                         status ->

@@ -2,11 +2,11 @@ package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.berth.catalog.DeclaredOptions;
 import io.berth.catalog.FunctionFiles;
-import io.berth.catalog.ImportStatus;
-import io.berth.code.ImageConfig;
 import io.berth.front.http.LambdaError;
+import io.berth.functions.DeclaredOptions;
+import io.berth.functions.ImportStatus;
+import io.berth.packaging.ImageConfig;
 import io.berth.wire.Qualifier;
 import java.util.Objects;
 import java.util.stream.Stream;

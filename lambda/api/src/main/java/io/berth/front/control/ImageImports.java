@@ -3,12 +3,13 @@ package io.berth.front.control;
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
 import io.berth.catalog.FunctionFiles;
-import io.berth.catalog.ImportNotes;
-import io.berth.catalog.ImportStatus;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.concurrent.TenantPool;
 import io.berth.front.http.CurrentRequest;
 import io.berth.front.http.Response;
+import io.berth.functions.ImportNotes;
+import io.berth.functions.ImportStatus;
+import io.berth.functions.LambdaCatalog;
 import io.berth.image.ImageReference;
 import io.berth.image.Registries;
 import io.berth.image.ResolvedImage;
@@ -45,7 +46,7 @@ public final class ImageImports implements AutoCloseable {
 
     /** Pins the image's tag and checks its description. Blocks. */
     ResolvedImage resolve(final FunctionName name, final String uri, final String architecture) {
-        catalog.images.requireFeatureLevel();
+        LambdaCatalog.of(catalog).images.requireFeatureLevel();
         return FunctionFiles.access(
                 () -> registries.resolve(name.tenant(), ImageReference.parse(uri), architecture));
     }

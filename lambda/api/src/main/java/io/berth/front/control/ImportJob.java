@@ -3,17 +3,18 @@ package io.berth.front.control;
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
 import io.berth.catalog.Change;
-import io.berth.catalog.ImagePreparation;
-import io.berth.catalog.ImportStatus;
 import io.berth.catalog.StoredFunction;
 import io.berth.client.DeployOptions;
 import io.berth.client.FunctionSettings;
 import io.berth.code.CodeStore;
-import io.berth.code.StoredImage;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
+import io.berth.functions.ImagePreparation;
+import io.berth.functions.ImportStatus;
+import io.berth.functions.LambdaCatalog;
 import io.berth.image.ResolvedImage;
+import io.berth.packaging.StoredImage;
 import io.berth.text.PlainText;
 import java.util.List;
 import java.util.UUID;
@@ -58,7 +59,7 @@ final class ImportJob {
      */
     void begin(final StoredFunction function, final int version) {
         status = new ImportStatus(id, image.digest(), image.architecture(), version, "", "");
-        catalog.imports.set(function, status);
+        LambdaCatalog.of(catalog).imports.set(function, status);
     }
 
     ImportStatus status() {
@@ -67,9 +68,13 @@ final class ImportJob {
 
     void run() {
         try {
-            final List<StoredImage> known = catalog.images.known(name);
+            final List<StoredImage> known = LambdaCatalog.of(catalog).images.known(name);
             final StoredImage stored =
-                    interruptibly(() -> catalog.images.pull(name.tenant(), image::store, known));
+                    interruptibly(
+                            () ->
+                                    LambdaCatalog.of(catalog)
+                                            .images
+                                            .pull(name.tenant(), image::store, known));
             final FunctionSettings settings = settingsWith(stored, catalog.read(name));
             interruptibly(
                     () -> {
@@ -96,7 +101,7 @@ final class ImportJob {
 
     private Change deployment(final StoredImage stored, final StoredFunction function) {
         final FunctionSettings settings = settingsWith(stored, function);
-        catalog.imports.remove(function);
+        LambdaCatalog.of(catalog).imports.remove(function);
         function.revise();
         return new Change.Deploy(
                 settings, status.version() > 0 ? DeployOptions.PUBLISH : DeployOptions.NONE);
@@ -104,7 +109,8 @@ final class ImportJob {
 
     /** An import that clients may have seen as failed must never succeed. */
     private void requireOwn(final StoredFunction function, final boolean mustRun) {
-        if (catalog.imports
+        if (LambdaCatalog.of(catalog)
+                .imports
                 .of(function)
                 .filter(noted -> noted.id().equals(id) && (noted.isRunning() || !mustRun))
                 .isEmpty()) {
@@ -129,7 +135,7 @@ final class ImportJob {
                     name,
                     function -> {
                         requireOwn(function, now.isRunning());
-                        catalog.imports.set(function, now);
+                        LambdaCatalog.of(catalog).imports.set(function, now);
                     });
             return !now.isRunning();
         } catch (final RuntimeException ex) {

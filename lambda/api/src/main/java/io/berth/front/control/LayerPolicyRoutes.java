@@ -2,14 +2,15 @@ package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.catalog.Catalog;
-import io.berth.catalog.LayerCatalog;
-import io.berth.catalog.LayerVersion;
-import io.berth.code.LayerName;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
+import io.berth.functions.LambdaCatalog;
+import io.berth.functions.LayerCatalog;
+import io.berth.functions.LayerVersion;
 import io.berth.json.Json;
+import io.berth.packaging.LayerName;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -40,7 +41,8 @@ final class LayerPolicyRoutes {
     private Response get(final Request request) {
         final LayerName name = LayerRoutes.versionOf(request);
         final LayerVersion version =
-                catalog.layers(layers -> layers.find(request.caller().tenant(), name))
+                LambdaCatalog.of(catalog)
+                        .layers(layers -> layers.find(request.caller().tenant(), name))
                         .orElseThrow(() -> notFound(name));
         if (version.policy().isEmpty()) {
             throw noPolicy();
@@ -97,7 +99,8 @@ final class LayerPolicyRoutes {
     private LayerVersion change(final Request request, final Consumer<Map<String, String>> edit) {
         final LayerName name = LayerRoutes.versionOf(request);
         final String tenant = request.caller().tenant();
-        return catalog.layers(
+        return LambdaCatalog.of(catalog)
+                .layers(
                         layers ->
                                 layers.changePolicy(
                                         tenant,

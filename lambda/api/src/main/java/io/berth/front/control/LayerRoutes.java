@@ -2,16 +2,17 @@ package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.catalog.Catalog;
-import io.berth.catalog.LayerVersion;
-import io.berth.catalog.LayerVersion.Details;
-import io.berth.code.Archive;
 import io.berth.code.Layer;
-import io.berth.code.LayerName;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
+import io.berth.functions.LambdaCatalog;
+import io.berth.functions.LayerVersion;
+import io.berth.functions.LayerVersion.Details;
 import io.berth.json.Json;
+import io.berth.packaging.Archive;
+import io.berth.packaging.LayerName;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -94,10 +95,14 @@ final class LayerRoutes {
             final Details details = detailsOf(input);
             final Archive archive = upload.archive(input.object("Content"));
             final LayerVersion published =
-                    catalog.layers(
-                            layers ->
-                                    layers.publish(
-                                            request.caller().tenant(), name, archive, details));
+                    LambdaCatalog.of(catalog)
+                            .layers(
+                                    layers ->
+                                            layers.publish(
+                                                    request.caller().tenant(),
+                                                    name,
+                                                    archive,
+                                                    details));
             return Response.json(201, whole(request, published));
         }
     }
@@ -157,14 +162,18 @@ final class LayerRoutes {
     }
 
     private LayerVersion find(final Request request, final LayerName name) {
-        return catalog.layers(layers -> layers.find(request.caller().tenant(), name))
+        return LambdaCatalog.of(catalog)
+                .layers(layers -> layers.find(request.caller().tenant(), name))
                 .orElseThrow(Input::noResource);
     }
 
     private Response delete(final Request request) {
         final LayerName name = versionOf(request);
-        catalog.layers(
-                layers -> layers.delete(request.caller().tenant(), name.name(), name.version()));
+        LambdaCatalog.of(catalog)
+                .layers(
+                        layers ->
+                                layers.delete(
+                                        request.caller().tenant(), name.name(), name.version()));
         return Response.empty(204);
     }
 
@@ -203,7 +212,9 @@ final class LayerRoutes {
                         request.query("CompatibleArchitecture"),
                         "CompatibleArchitecture",
                         Details.ARCHITECTURES.toArray(String[]::new));
-        return catalog.layers(layers -> layers.list(request.caller().tenant())).stream()
+        return LambdaCatalog.of(catalog)
+                .layers(layers -> layers.list(request.caller().tenant()))
+                .stream()
                 .filter(one -> one.details().declares(runtime, architecture));
     }
 

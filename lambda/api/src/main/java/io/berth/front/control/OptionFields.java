@@ -1,14 +1,14 @@
 package io.berth.front.control;
 
-import static io.berth.catalog.DeclaredOptions.APPLICATION_LEVEL;
-import static io.berth.catalog.DeclaredOptions.ARCHITECTURES;
-import static io.berth.catalog.DeclaredOptions.LOGGING;
-import static io.berth.catalog.DeclaredOptions.STORAGE;
-import static io.berth.catalog.DeclaredOptions.SYSTEM_LEVEL;
+import static io.berth.functions.DeclaredOptions.APPLICATION_LEVEL;
+import static io.berth.functions.DeclaredOptions.ARCHITECTURES;
+import static io.berth.functions.DeclaredOptions.LOGGING;
+import static io.berth.functions.DeclaredOptions.STORAGE;
+import static io.berth.functions.DeclaredOptions.SYSTEM_LEVEL;
 
-import io.berth.catalog.DeclaredOptions;
 import io.berth.code.LogSettings;
 import io.berth.code.SandboxOptions;
+import io.berth.functions.DeclaredOptions;
 import java.util.List;
 import java.util.Objects;
 

@@ -1,11 +1,11 @@
 package io.berth.front.control;
 
-import io.berth.catalog.EventSettings;
 import io.berth.events.EventStoreException;
 import io.berth.events.Mapping;
 import io.berth.events.Outcome;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Routes;
+import io.berth.functions.EventSettings;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;

@@ -1,9 +1,6 @@
 package io.berth.front.lambda;
 
-import io.berth.catalog.Admin;
 import io.berth.catalog.Catalog;
-import io.berth.catalog.EventSettings;
-import io.berth.client.ClusterHandle;
 import io.berth.config.ProcessProperties;
 import io.berth.events.EventClient;
 import io.berth.front.FrontExtension;
@@ -20,10 +17,9 @@ import io.berth.front.misdirected.OtherService;
 import io.berth.front.page.DetailsRoute;
 import io.berth.front.page.PageRoutes;
 import io.berth.front.sts.StsRoutes;
+import io.berth.functions.LambdaCatalog;
 import io.berth.image.Registries;
 import io.berth.image.RegistrySettings;
-import java.time.Duration;
-import java.util.function.Consumer;
 
 /**
  * Adds Lambda's API, events, CloudWatch Logs, STS and their views in the console to a front end.
@@ -45,17 +41,10 @@ public final class LambdaExtension implements FrontExtension {
     }
 
     @Override
-    public Catalog catalog(
-            final Admin admin, final ClusterHandle cluster, final Consumer<String> log) {
-        return new Catalog(
-                admin, cluster, new EventSettings(cluster, Duration.ofSeconds(10), true, log));
-    }
-
-    @Override
     public Platform start(final Parts parts) {
         return new Running(
                 parts,
-                parts.catalog().events.store,
+                LambdaCatalog.of(parts.catalog()).events.store,
                 new ImageImports(parts.catalog(), new Registries(registries), parts.log()));
     }
 

@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.catalog.TenantStorage;
-import io.berth.code.Archive;
+import java.nio.file.Path;
+
 import io.berth.front.lambda.ApplicationList.Application;
 import io.berth.json.Json;
 import io.berth.storage.Sha256;
@@ -133,7 +134,7 @@ class ApplicationListTest implements TenantStorage {
     }
 
     @Override
-    public void put(final String tenant, final Archive archive) {
+    public void put(final String tenant, final String digest, final Path file) {
         throw new UnsupportedOperationException();
     }
 }

@@ -1,11 +1,11 @@
 package io.berth.ops.apps;
 
-import io.berth.code.Archive;
 import io.berth.code.BadCode;
 import io.berth.code.FunctionRuntime;
 import io.berth.ops.code.EntryPoint;
 import io.berth.ops.code.LocalCode;
 import io.berth.ops.layers.LayerFiles;
+import io.berth.packaging.Archive;
 import io.berth.templates.BuildSettings;
 import io.berth.templates.CodeSpec;
 import io.berth.templates.FunctionSpec;

@@ -4,23 +4,23 @@ import io.berth.build.BuildRequest;
 import io.berth.build.Builder;
 import io.berth.build.IgnoredSecrets;
 import io.berth.build.NpmIgnore;
-import io.berth.catalog.WorkerLabels;
-import io.berth.code.Archive;
 import io.berth.code.BadCode;
 import io.berth.code.FileTrees;
 import io.berth.code.FunctionRuntime;
-import io.berth.code.SourceTree;
 import io.berth.deploy.AppCluster;
 import io.berth.deploy.AppRecord;
 import io.berth.deploy.Release;
 import io.berth.deploy.Step;
 import io.berth.errors.Errors;
+import io.berth.functions.WorkerLabels;
 import io.berth.ops.cli.Output;
 import io.berth.ops.code.BuildOptions;
 import io.berth.ops.code.ChangeWatch;
 import io.berth.ops.code.EntryPoint;
 import io.berth.ops.code.LocalBuilds;
 import io.berth.ops.code.LocalCode;
+import io.berth.packaging.Archive;
+import io.berth.packaging.SourceTree;
 import io.berth.templates.Application;
 import io.berth.templates.BuildStep;
 import io.berth.templates.CodeSpec;
@@ -363,7 +363,7 @@ final class CodePacks implements AutoCloseable {
         for (final Archive archive :
                 Stream.concat(layers.values().stream(), functions.values().stream()).toList()) {
             if (stored.add(archive.digest())) {
-                cluster.catalog.code.put(cluster.tenant, archive);
+                cluster.catalog.code.put(cluster.tenant, archive.digest(), archive.file());
             }
         }
     }

@@ -1,8 +1,8 @@
 package io.berth.ops.apps;
 
 import io.berth.code.BadCode;
-import io.berth.code.SourceTree;
-import io.berth.code.Utf8Paths;
+import io.berth.packaging.SourceTree;
+import io.berth.packaging.Utf8Paths;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

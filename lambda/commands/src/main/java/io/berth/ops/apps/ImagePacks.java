@@ -4,13 +4,13 @@ import io.berth.aws.FunctionName;
 import io.berth.build.BuildFailure;
 import io.berth.build.Builder;
 import io.berth.build.ImageContext;
-import io.berth.catalog.WorkerLabels;
 import io.berth.code.BadCode;
-import io.berth.code.StoredImage;
 import io.berth.deploy.AppCluster;
 import io.berth.deploy.Release;
 import io.berth.deploy.Step;
 import io.berth.errors.UserError;
+import io.berth.functions.LambdaCatalog;
+import io.berth.functions.WorkerLabels;
 import io.berth.image.ImageArchive;
 import io.berth.image.ImageReference;
 import io.berth.image.ResolvedImage;
@@ -18,6 +18,7 @@ import io.berth.image.UserImages;
 import io.berth.ops.cli.Output;
 import io.berth.ops.code.ChangeWatch;
 import io.berth.ops.code.LocalBuilds;
+import io.berth.packaging.StoredImage;
 import io.berth.templates.Application;
 import io.berth.templates.CodeSpec;
 import io.berth.templates.FunctionSpec;
@@ -118,7 +119,8 @@ final class ImagePacks implements AutoCloseable {
     private void keepIfSame(
             final FunctionSpec function, final ResolvedImage image, final Release.Code deployed)
             throws IOException {
-        final StoredImage stored = cluster.catalog.code.image(cluster.tenant, deployed.archive());
+        final StoredImage stored =
+                StoredImage.read(cluster.catalog.code, cluster.tenant, deployed.archive());
         if (stored.digest().equals(image.digest())) {
             use(function, stored);
         }
@@ -169,7 +171,7 @@ final class ImagePacks implements AutoCloseable {
     /** Throws {@link BadCode} if the cluster takes no images at all. */
     private String architectureFor(final String declared) {
         try {
-            cluster.catalog.images.requireFeatureLevel();
+            LambdaCatalog.of(cluster.catalog).images.requireFeatureLevel();
         } catch (final UserError tooOld) {
             throw new BadCode(tooOld.getMessage());
         }
@@ -209,11 +211,14 @@ final class ImagePacks implements AutoCloseable {
             }
             final List<StoredImage> known = new ArrayList<>(imported.values());
             known.addAll(
-                    cluster.catalog.images.known(
-                            new FunctionName(cluster.tenant, function.name())));
+                    LambdaCatalog.of(cluster.catalog)
+                            .images
+                            .known(new FunctionName(cluster.tenant, function.name())));
             imported.put(
                     image.digest(),
-                    cluster.catalog.images.pull(cluster.tenant, image::store, known));
+                    LambdaCatalog.of(cluster.catalog)
+                            .images
+                            .pull(cluster.tenant, image::store, known));
         }
         use(function, imported.get(image.digest()));
     }

@@ -2,8 +2,8 @@ package io.berth.ops.apps;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.code.FileTrees;
-import io.berth.code.Utf8Paths;
 import io.berth.json.Json;
+import io.berth.packaging.Utf8Paths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

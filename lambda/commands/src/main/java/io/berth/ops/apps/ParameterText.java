@@ -2,12 +2,12 @@ package io.berth.ops.apps;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.berth.code.EnvLines;
 import io.berth.config.TextFile;
 import io.berth.deploy.ReleaseFile;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
 import io.berth.ops.cli.Checks;
+import io.berth.packaging.EnvLines;
 import io.berth.templates.project.ParameterOverrides;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;

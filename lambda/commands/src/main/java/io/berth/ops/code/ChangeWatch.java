@@ -1,7 +1,7 @@
 package io.berth.ops.code;
 
 import io.berth.code.BadCode;
-import io.berth.code.SourceTree;
+import io.berth.packaging.SourceTree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

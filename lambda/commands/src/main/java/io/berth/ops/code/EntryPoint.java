@@ -1,8 +1,8 @@
 package io.berth.ops.code;
 
-import io.berth.code.Archive;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.Manifest;
+import io.berth.packaging.Archive;
 import java.util.Collection;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package io.berth.ops.code;
 
-import io.berth.code.Archive;
 import io.berth.code.BadCode;
 import io.berth.code.FunctionRuntime;
+import io.berth.packaging.Archive;
 import io.berth.worker.runtime.RuntimeSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package io.berth.ops.code;
 
-import io.berth.code.EnvLines;
 import io.berth.config.TextFile;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
+import io.berth.packaging.EnvLines;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package io.berth.ops.code;
 
 import io.berth.build.IgnoredSecrets;
 import io.berth.build.JavaRecipe;
-import io.berth.code.Archive;
 import io.berth.code.BadCode;
 import io.berth.code.FileTrees;
 import io.berth.code.FunctionRuntime;
-import io.berth.code.SourceTree;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
+import io.berth.packaging.Archive;
+import io.berth.packaging.SourceTree;
 import io.berth.text.PlainText;
 import java.io.IOException;
 import java.io.InputStream;

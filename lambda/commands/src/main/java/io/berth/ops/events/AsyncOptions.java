@@ -1,10 +1,10 @@
 package io.berth.ops.events;
 
-import io.berth.catalog.EventSettings;
 import io.berth.errors.Failure;
 import io.berth.events.NewEvent;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
+import io.berth.functions.EventSettings;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ConnectOptions;

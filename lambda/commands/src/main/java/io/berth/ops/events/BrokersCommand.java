@@ -1,10 +1,10 @@
 package io.berth.ops.events;
 
-import io.berth.catalog.EventSettings;
 import io.berth.errors.Failure;
 import io.berth.events.Broker;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
+import io.berth.functions.EventSettings;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.Subcommands;

@@ -1,10 +1,10 @@
 package io.berth.ops.events;
 
-import io.berth.catalog.EventSettings;
 import io.berth.events.InvokeConfig;
 import io.berth.events.Outcome;
 import io.berth.events.RetryPolicy;
 import io.berth.events.Target;
+import io.berth.functions.EventSettings;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.DurationConverter;
 import java.time.Duration;

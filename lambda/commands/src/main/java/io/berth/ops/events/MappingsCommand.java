@@ -1,13 +1,13 @@
 package io.berth.ops.events;
 
 import io.berth.aws.Arn;
-import io.berth.catalog.EventSettings;
 import io.berth.errors.Failure;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
 import io.berth.events.MappingInfo;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
+import io.berth.functions.EventSettings;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.HelpCommand;

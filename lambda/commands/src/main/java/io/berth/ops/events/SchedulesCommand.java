@@ -1,12 +1,12 @@
 package io.berth.ops.events;
 
-import io.berth.catalog.EventSettings;
 import io.berth.errors.Failure;
 import io.berth.events.Outcome;
 import io.berth.events.Page;
 import io.berth.events.Schedule;
 import io.berth.events.ScheduleInfo;
 import io.berth.events.Target;
+import io.berth.functions.EventSettings;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.Subcommands;

@@ -4,12 +4,13 @@ import io.berth.aws.FunctionName;
 import io.berth.build.BuildRequest;
 import io.berth.build.Builder;
 import io.berth.catalog.Catalog;
-import io.berth.catalog.DeclaredOptions;
-import io.berth.catalog.FunctionDefinition;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.FunctionSetting;
 import io.berth.code.SecretReference;
 import io.berth.deploy.Step;
+import io.berth.functions.DeclaredOptions;
+import io.berth.functions.FunctionDefinition;
+import io.berth.functions.LambdaCatalog;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.code.EntryPoint;
 import io.berth.ops.code.EnvFile;
@@ -138,14 +139,19 @@ final class CodeOptions extends SettingOptions {
     /** Returns why the event store has not taken the given queue, if it has not. */
     Optional<String> confirmDeadLetterQueue(final Catalog catalog, final FunctionName name) {
         return Optional.ofNullable(deadLetterQueue)
-                .flatMap(arn -> catalog.events.confirmDeadLetterQueue(name, arn.strip()));
+                .flatMap(
+                        arn ->
+                                LambdaCatalog.of(catalog)
+                                        .events
+                                        .confirmDeadLetterQueue(name, arn.strip()));
     }
 
     void checkDeadLetterQueue(final Catalog catalog, final String tenant) {
         Step.run(
                 () ->
-                        catalog.events.checkDeadLetterQueue(
-                                tenant, given(deadLetterQueue, "").strip()));
+                        LambdaCatalog.of(catalog)
+                                .events
+                                .checkDeadLetterQueue(tenant, given(deadLetterQueue, "").strip()));
     }
 
     /** Returns the names of the layers, or null if the option was not given. */

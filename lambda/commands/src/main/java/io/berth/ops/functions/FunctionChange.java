@@ -1,10 +1,7 @@
 package io.berth.ops.functions;
 
 import io.berth.catalog.Catalog;
-import io.berth.catalog.Deployment;
-import io.berth.catalog.FunctionDefinition;
-import io.berth.catalog.ImageCatalog;
-import io.berth.catalog.ImageOrigin;
+import io.berth.catalog.FunctionLabels;
 import io.berth.catalog.ServerFunctions;
 import io.berth.client.FunctionSettings;
 import io.berth.code.BadCode;
@@ -12,6 +9,10 @@ import io.berth.code.FunctionRuntime;
 import io.berth.code.Layer;
 import io.berth.code.Manifest;
 import io.berth.errors.UserError;
+import io.berth.functions.FunctionDefinition;
+import io.berth.functions.ImageCatalog;
+import io.berth.functions.ImageOrigin;
+import io.berth.functions.LambdaCatalog;
 import io.berth.image.ResolvedImage;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
@@ -110,7 +111,7 @@ final class FunctionChange implements FunctionCode.Prepared {
                         wasProcess ? stored.get() : null,
                         wasProcess || stored == null ? null : stored.get());
             } else {
-                wanted = Deployment.withRuntimeOf(base, wanted);
+                wanted = FunctionLabels.withRuntimeOf(base, wanted);
             }
         } catch (final BadCode ex) {
             close();
@@ -199,7 +200,8 @@ final class FunctionChange implements FunctionCode.Prepared {
         if (options.layers() != null) {
             final List<Layer> current = definition.options.declared().layers();
             final List<Layer> layers =
-                    catalog.layers(all -> all.resolve(wanted.tenant(), options.layers(), current));
+                    LambdaCatalog.of(catalog)
+                            .layers(all -> all.resolve(wanted.tenant(), options.layers(), current));
             definition.options.set(draft -> draft.layers = layers);
         }
         if (resolved != null) {

@@ -5,19 +5,20 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
-import io.berth.catalog.FunctionDefinition;
 import io.berth.catalog.FunctionFiles;
-import io.berth.catalog.ImageOrigin;
-import io.berth.catalog.ImagePreparation;
-import io.berth.code.ImageConfig;
-import io.berth.code.ImageUpload;
-import io.berth.code.StoredImage;
 import io.berth.errors.UserError;
+import io.berth.functions.FunctionDefinition;
+import io.berth.functions.ImageOrigin;
+import io.berth.functions.ImagePreparation;
+import io.berth.functions.LambdaCatalog;
 import io.berth.image.ResolvedImage;
 import io.berth.image.UserImages;
 import io.berth.json.Json;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.Output;
+import io.berth.packaging.ImageConfig;
+import io.berth.packaging.ImageUpload;
+import io.berth.packaging.StoredImage;
 import io.berth.text.PlainText;
 import java.nio.file.Files;
 import java.util.List;
@@ -133,7 +134,7 @@ final class ImageOptions {
                     new FunctionName(definition.settings.tenant(), definition.settings.name());
             // Whatever can be refused should be refused before gigabytes are copied.
             definition.store(catalog, warning -> {});
-            catalog.imports.requireNone(catalog.readForList(name));
+            LambdaCatalog.of(catalog).imports.requireNone(catalog.readForList(name));
             output.tell(
                     "berth: importing %s, %s MB for %s"
                             .formatted(
@@ -142,10 +143,13 @@ final class ImageOptions {
                                     resolved.architecture()));
             reportedNs = System.nanoTime();
             stored =
-                    catalog.images.pull(
-                            name.tenant(),
-                            (sink, known) -> resolved.store(withProgress(sink, output), known),
-                            catalog.images.known(name));
+                    LambdaCatalog.of(catalog)
+                            .images
+                            .pull(
+                                    name.tenant(),
+                                    (sink, known) ->
+                                            resolved.store(withProgress(sink, output), known),
+                                    LambdaCatalog.of(catalog).images.known(name));
             output.tell(
                     "berth: copied %s MB of new layers; waiting for workers to unpack the image"
                             .formatted(megabytes(storedBytes)));

@@ -3,16 +3,16 @@ package io.berth.ops.functions;
 import io.berth.catalog.Catalog;
 import io.berth.catalog.FunctionFiles;
 import io.berth.client.FunctionSettings;
-import io.berth.code.Archive;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.Manifest;
-import io.berth.code.SourceTree;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.Output;
 import io.berth.ops.command.FunctionSettingsOptions;
+import io.berth.packaging.Archive;
+import io.berth.packaging.SourceTree;
 import io.berth.wire.CodeContent;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -110,7 +110,7 @@ final class JarChange {
                                     Map.of(CodeContent.STORED_JAR, jar),
                                     Set.of())
                             .pack(zip);
-            catalog.code.put(wanted.tenant(), archive);
+            catalog.code.put(wanted.tenant(), archive.digest(), archive.file());
             return put(catalog, archive.digest(), archive.bytes(), environment);
         } finally {
             Files.deleteIfExists(zip);

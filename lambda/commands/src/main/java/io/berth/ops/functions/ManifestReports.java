@@ -2,25 +2,26 @@ package io.berth.ops.functions;
 
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
-import io.berth.catalog.DeclaredOptions;
-import io.berth.catalog.ImageCatalog;
-import io.berth.catalog.ImageOrigin;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.code.FunctionSetting;
-import io.berth.code.ImageConfig;
 import io.berth.code.Layer;
 import io.berth.code.LogSettings;
 import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
 import io.berth.code.SecretReference;
 import io.berth.errors.Failure;
+import io.berth.functions.DeclaredOptions;
+import io.berth.functions.ImageCatalog;
+import io.berth.functions.ImageOrigin;
+import io.berth.functions.LambdaCatalog;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Output;
 import io.berth.ops.command.CodeReports;
 import io.berth.ops.command.FunctionText;
 import io.berth.ops.logs.AppFunctions;
+import io.berth.packaging.ImageConfig;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.Qualifier;
 import java.io.IOException;
@@ -122,12 +123,15 @@ public final class ManifestReports implements CodeReports {
         }
         final boolean isVersion = function.name().contains(":");
         if (isVersion) {
-            report.put(FunctionSetting.DEAD_LETTER_QUEUE.jsonKey, catalog.deadLetterQueue(name));
+            report.put(
+                    FunctionSetting.DEAD_LETTER_QUEUE.jsonKey,
+                    LambdaCatalog.of(catalog).deadLetterQueue(name));
         }
         addOptions(new DeclaredOptions(function.name(), manifest).declared(), report);
         addImage(manifest, report);
         if (manifest.isImage() && !isVersion) {
-            catalog.imports
+            LambdaCatalog.of(catalog)
+                    .imports
                     .of(catalog.readForList(name))
                     .ifPresent(status -> report.put("imageImport", status.text()));
         }

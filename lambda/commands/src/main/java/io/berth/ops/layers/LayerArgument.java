@@ -1,8 +1,8 @@
 package io.berth.ops.layers;
 
 import io.berth.code.BadCode;
-import io.berth.code.LayerName;
 import io.berth.errors.UserError;
+import io.berth.packaging.LayerName;
 import io.berth.wire.NameText;
 
 /** A layer as a command names it: {@code [TENANT/]NAME[:VERSION]}, or an ARN. */

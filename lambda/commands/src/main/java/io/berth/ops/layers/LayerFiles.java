@@ -1,11 +1,11 @@
 package io.berth.ops.layers;
 
-import io.berth.code.Archive;
 import io.berth.code.BadCode;
 import io.berth.code.FileTrees;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
 import io.berth.ops.code.LocalCode;
+import io.berth.packaging.Archive;
 import io.berth.text.PlainText;
 import java.io.IOException;
 import java.nio.file.FileSystemException;

@@ -1,12 +1,13 @@
 package io.berth.ops.layers;
 
 import io.berth.catalog.Catalog;
-import io.berth.catalog.LayerVersion;
-import io.berth.catalog.LayerVersion.Details;
 import io.berth.code.BadCode;
 import io.berth.code.Layer;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
+import io.berth.functions.LambdaCatalog;
+import io.berth.functions.LayerVersion;
+import io.berth.functions.LayerVersion.Details;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.ConnectOptions;
 import io.berth.ops.cli.HelpCommand;
@@ -52,9 +53,9 @@ public final class LayersCommand {
             return true;
         }
 
-        <T> T use(final Catalog.LayerUse<T> use) {
+        <T> T use(final LambdaCatalog.LayerUse<T> use) {
             try (AdminSession cell = connection.connect()) {
-                return cell.catalog(output::warn).layers(use);
+                return LambdaCatalog.of(cell.catalog(output::warn)).layers(use);
             }
         }
 
@@ -187,7 +188,7 @@ public final class LayersCommand {
             try (AdminSession cell = connection.connect()) {
                 final Catalog catalog = cell.catalog(output::warn);
                 for (final String owner : cell.tenantsOr(only == null ? tenant : only.tenant())) {
-                    catalog.layers(layers -> layers.list(owner)).stream()
+                    LambdaCatalog.of(catalog).layers(layers -> layers.list(owner)).stream()
                             .filter(one -> only == null || only.layer().matches(one.layer()))
                             .forEach(one -> reports.add(reportOf(owner, one)));
                 }

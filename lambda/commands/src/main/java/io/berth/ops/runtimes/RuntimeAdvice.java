@@ -1,12 +1,12 @@
 package io.berth.ops.runtimes;
 
-import io.berth.code.Archive;
 import io.berth.code.BadCode;
 import io.berth.code.FunctionRuntime;
 import io.berth.config.ProcessProperties;
 import io.berth.control.AnyNode;
 import io.berth.control.RuntimeInventory;
 import io.berth.ops.layers.NodeSdk;
+import io.berth.packaging.Archive;
 import io.berth.worker.runtime.InventoryRoute;
 import io.berth.worker.runtime.RuntimeSettings;
 import java.io.IOException;

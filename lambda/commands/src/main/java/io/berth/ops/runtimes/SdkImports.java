@@ -2,8 +2,8 @@ package io.berth.ops.runtimes;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.berth.code.Archive;
 import io.berth.code.FunctionRuntime;
+import io.berth.packaging.Archive;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;

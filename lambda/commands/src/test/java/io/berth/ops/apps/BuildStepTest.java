@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.code.Archive;
 import io.berth.code.BadCode;
 import io.berth.ops.cli.Output;
 import io.berth.ops.code.BuildOptions;
 import io.berth.ops.code.ChangeWatch;
+import io.berth.packaging.Archive;
 import io.berth.templates.Application;
 import io.berth.templates.FunctionSpec;
 import io.berth.templates.Inputs;

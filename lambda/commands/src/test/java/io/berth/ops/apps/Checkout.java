@@ -1,8 +1,8 @@
 package io.berth.ops.apps;
 
-import io.berth.code.Archive;
 import io.berth.ops.cli.Output;
 import io.berth.ops.code.BuildOptions;
+import io.berth.packaging.Archive;
 import io.berth.templates.Application;
 import io.berth.templates.FunctionSpec;
 import io.berth.templates.Inputs;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.berth.code.Archive;
-import io.berth.code.Utf8Paths;
+import io.berth.packaging.Archive;
+import io.berth.packaging.Utf8Paths;
 import io.berth.templates.Application;
 import io.berth.templates.CodeSpec;
 import io.berth.templates.FunctionSpec;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.code.Archive;
 import io.berth.code.FunctionRuntime;
-import io.berth.code.SourceTree;
 import io.berth.errors.UserError;
+import io.berth.packaging.Archive;
+import io.berth.packaging.SourceTree;
 import io.berth.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;

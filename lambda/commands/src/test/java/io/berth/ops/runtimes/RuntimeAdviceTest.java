@@ -2,10 +2,10 @@ package io.berth.ops.runtimes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.berth.code.Archive;
-import io.berth.code.SourceTree;
 import io.berth.control.RuntimeInventory;
 import io.berth.control.RuntimeInventory.Entry;
+import io.berth.packaging.Archive;
+import io.berth.packaging.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

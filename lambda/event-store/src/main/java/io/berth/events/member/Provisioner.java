@@ -2,7 +2,6 @@ package io.berth.events.member;
 
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
-import io.berth.catalog.EventSettings;
 import io.berth.catalog.StoredFunction;
 import io.berth.client.AdminClient;
 import io.berth.client.AdminException;
@@ -64,11 +63,7 @@ final class Provisioner {
     private void change(final Target target, final int sandboxes, final BooleanSupplier isCurrent) {
         require(isCurrent);
         if (catalog == null) {
-            catalog =
-                    new Catalog(
-                            this::ask,
-                            cluster.get(),
-                            new EventSettings(cluster.get(), TIMEOUT, true, warning -> {}));
+            catalog = new Catalog(this::ask, cluster.get(), TIMEOUT, true, warning -> {});
         }
         final StoredFunction function =
                 catalog.read(

@@ -1,7 +1,7 @@
 package io.berth.worker.process;
 
-import io.berth.code.RuntimeChoice;
 import io.berth.isolation.GuestSpec;
+import io.berth.packaging.RuntimeChoice;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;

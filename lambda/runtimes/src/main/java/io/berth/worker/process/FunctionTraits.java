@@ -3,8 +3,8 @@ package io.berth.worker.process;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.LogSettings;
 import io.berth.code.Manifest;
-import io.berth.code.RuntimeChoice;
 import io.berth.isolation.GuestSpec;
+import io.berth.packaging.RuntimeChoice;
 import java.util.List;
 
 /**

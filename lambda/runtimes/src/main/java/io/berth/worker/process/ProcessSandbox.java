@@ -1,11 +1,11 @@
 package io.berth.worker.process;
 
-import io.berth.code.CodeCache;
 import io.berth.isolation.Guest;
 import io.berth.isolation.GuestEnd;
 import io.berth.isolation.GuestSpec;
 import io.berth.isolation.Launcher;
 import io.berth.kernel.CpuTime;
+import io.berth.packaging.CodeCache;
 import io.berth.worker.extension.Extensions;
 import io.berth.worker.load.Metered;
 import io.berth.worker.runtime.Launch;

@@ -1,6 +1,5 @@
 package io.berth.worker.process;
 
-import io.berth.code.CodeCache;
 import io.berth.code.CodeKey;
 import io.berth.code.CodeSource;
 import io.berth.code.Manifest;
@@ -12,6 +11,7 @@ import io.berth.isolation.Launcher;
 import io.berth.isolation.LauncherKind;
 import io.berth.isolation.Launchers;
 import io.berth.kernel.LauncherCpu;
+import io.berth.packaging.CodeCache;
 import io.berth.wire.CodeContent;
 import io.berth.worker.extension.Telemetry;
 import io.berth.worker.load.HostLoad;

@@ -1,11 +1,11 @@
 package io.berth.worker.runtime;
 
-import io.berth.code.CodeCache;
 import io.berth.code.FileTrees;
 import io.berth.code.FunctionRuntime;
 import io.berth.isolation.GuestSpec;
 import io.berth.isolation.Launcher;
 import io.berth.isolation.LauncherKind;
+import io.berth.packaging.CodeCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.berth.worker.runtime;
 
-import io.berth.code.CodeCache;
 import io.berth.isolation.Guest;
 import io.berth.isolation.GuestSpec;
 import io.berth.isolation.Launcher;
+import io.berth.packaging.CodeCache;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.io.InputStream;

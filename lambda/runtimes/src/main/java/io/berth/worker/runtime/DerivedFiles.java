@@ -2,7 +2,7 @@ package io.berth.worker.runtime;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.code.CodeCache;
+import io.berth.packaging.CodeCache;
 import io.berth.storage.Sha256;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.berth.worker.runtime;
 
 import io.berth.code.BadCode;
-import io.berth.code.ImageConfig;
-import io.berth.code.ImagePaths;
 import io.berth.code.Manifest;
-import io.berth.code.StoredImage;
 import io.berth.isolation.GuestImage;
 import io.berth.isolation.GuestSpec;
+import io.berth.packaging.ImageConfig;
+import io.berth.packaging.ImagePaths;
+import io.berth.packaging.StoredImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.berth.worker.runtime;
 
-import io.berth.code.CodeCache;
 import io.berth.code.Layer;
 import io.berth.isolation.GuestSpec;
 import io.berth.isolation.Launcher;
+import io.berth.packaging.CodeCache;
 import io.berth.worker.jvm.ArchiveMain;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,7 +1,7 @@
 package io.berth.worker.runtime;
 
 import io.berth.code.Layer;
-import io.berth.code.RuntimeChoice;
+import io.berth.packaging.RuntimeChoice;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.berth.worker.runtime;
 
-import io.berth.code.Archive;
+import io.berth.packaging.Archive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.berth.worker.runtime;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.code.CodeCache;
 import io.berth.isolation.GuestSpec;
 import io.berth.isolation.Launcher;
+import io.berth.packaging.CodeCache;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

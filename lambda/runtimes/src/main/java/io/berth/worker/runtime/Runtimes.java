@@ -1,12 +1,12 @@
 package io.berth.worker.runtime;
 
-import io.berth.code.CodeCache;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.Manifest;
-import io.berth.code.OtherRuntime;
 import io.berth.code.SandboxOptions;
 import io.berth.isolation.GuestSpec;
 import io.berth.isolation.Launcher;
+import io.berth.packaging.CodeCache;
+import io.berth.packaging.OtherRuntime;
 import io.berth.worker.sandbox.SandboxSpec;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.berth.worker.runtime;
 
-import io.berth.code.CodeCache;
-import io.berth.code.ImagePaths;
 import io.berth.code.Manifest;
 import io.berth.isolation.Launcher;
+import io.berth.packaging.CodeCache;
+import io.berth.packaging.ImagePaths;
 import io.berth.programs.Subprocess;
 import io.berth.worker.sandbox.SandboxSpec;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.berth.worker.runtime;
 
-import io.berth.code.RuntimeChoice;
 import io.berth.isolation.GuestSpec;
+import io.berth.packaging.RuntimeChoice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

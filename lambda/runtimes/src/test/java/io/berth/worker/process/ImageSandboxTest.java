@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.code.FunctionRuntime;
 import io.berth.code.FunctionSetting;
-import io.berth.code.ImageConfig;
-import io.berth.code.ImageLayer;
-import io.berth.code.ImageUpload;
 import io.berth.code.Manifest;
-import io.berth.code.StoredImage;
+import io.berth.packaging.ImageConfig;
+import io.berth.packaging.ImageLayer;
+import io.berth.packaging.ImageUpload;
+import io.berth.packaging.StoredImage;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.storage.Sha256;
 import io.berth.testing.Program;

@@ -1,6 +1,6 @@
 package io.berth.templates.cloudformation;
 
-import io.berth.code.ImageConfig;
+import io.berth.packaging.ImageConfig;
 import io.berth.templates.CodeSpec;
 import io.berth.templates.Position;
 import io.berth.templates.document.Node;

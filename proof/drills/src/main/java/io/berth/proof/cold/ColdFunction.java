@@ -2,9 +2,9 @@ package io.berth.proof.cold;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.code.Archive;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
+import io.berth.packaging.Archive;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

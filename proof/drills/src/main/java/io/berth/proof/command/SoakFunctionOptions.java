@@ -2,13 +2,13 @@ package io.berth.proof.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.code.SourceTree;
 import io.berth.config.TextFile;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.FunctionOptions;
 import io.berth.ops.cli.InputFile;
+import io.berth.packaging.SourceTree;
 import io.berth.proof.soak.OwnFunction;
 import io.berth.wire.PayloadLimits;
 import java.io.IOException;

@@ -2,16 +2,16 @@ package io.berth.proof.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.catalog.Deployment;
 import io.berth.client.FunctionSettings;
-import io.berth.code.Archive;
 import io.berth.code.CodeClient;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.Manifest;
-import io.berth.code.RuntimeChoice;
-import io.berth.code.SourceTree;
 import io.berth.errors.Failure;
+import io.berth.functions.Deployment;
 import io.berth.ops.local.LocalCluster;
+import io.berth.packaging.Archive;
+import io.berth.packaging.RuntimeChoice;
+import io.berth.packaging.SourceTree;
 import io.berth.proof.harness.Drill;
 import io.berth.proof.harness.FunctionJar;
 import java.io.IOException;

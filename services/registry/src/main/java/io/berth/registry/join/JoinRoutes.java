@@ -11,10 +11,14 @@ import io.berth.errors.Errors;
 import io.berth.node.control.ControlServer;
 import io.berth.registry.join.JoinMessages.Application;
 import io.berth.registry.join.JoinMessages.Founding;
+import io.berth.registry.node.EventStoreTasks;
 import io.berth.registry.node.OwnNode;
+import io.berth.schemas.protocol.KeyRole;
 import io.berth.tls.ClusterTls;
 import java.io.IOException;
 import java.util.HexFormat;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
 
 /** Serves {@link JoinMessages}, and publishes a new cluster's hosts once it has a leader. */
 public final class JoinRoutes implements AutoCloseable {
@@ -24,6 +28,7 @@ public final class JoinRoutes implements AutoCloseable {
     private final OwnNode node;
     private final Admissions admissions;
     private final Restoration restoration;
+    private final Semaphore trialTurn = new Semaphore(1);
     private final BackgroundThread publisher =
             new BackgroundThread("berth-founding", 0, this::publish);
 
@@ -37,7 +42,7 @@ public final class JoinRoutes implements AutoCloseable {
         control.openRoute(JoinMessages.JOIN, request -> join(request, false));
         control.openRoute(JoinMessages.BACKUP, this::sendBackup);
         control.route(JoinMessages.CLUSTER, this::describe);
-        control.route(JoinMessages.TRIAL, new TrialCall(node));
+        control.route(JoinMessages.TRIAL, this::runTrial);
         publisher.start();
     }
 
@@ -48,6 +53,28 @@ public final class JoinRoutes implements AutoCloseable {
                         .get()
                         .openCurrent(JoinMessages.INIT, new String(request.body(MAX_BYTES), UTF_8));
         request.answerJson(admissions.init(ControlJson.read(json.getBytes(UTF_8), Founding.class)));
+    }
+
+    private void runTrial(final ControlRequest request) throws IOException {
+        if (request.grant() == null || request.grant().role() != KeyRole.WORKER) {
+            request.requireOwner("default");
+        }
+        if (!trialTurn.tryAcquire()) {
+            throw new ControlException(
+                    ControlException.BUSY, "it is running a function for another host");
+        }
+        try {
+            final Optional<EventStoreTasks> tasks = EventStoreTasks.find();
+            request.answer(
+                    new Fields()
+                            .with(
+                                    "result",
+                                    tasks.isPresent()
+                                            ? tasks.get().runTrial(node)
+                                            : "No function was called, because only the balancer is installed."));
+        } finally {
+            trialTurn.release();
+        }
     }
 
     private void sendBackup(final ControlRequest request) throws IOException {

@@ -64,6 +64,11 @@ public final class OwnNode {
         return log;
     }
 
+    /** Returns whether any worker could take a call. */
+    public boolean hasWorkers() throws IOException {
+        return !context().window().look(journal -> journal.directory().candidates()).isEmpty();
+    }
+
     public MasterKeyFile masterKey() {
         return masterKey;
     }

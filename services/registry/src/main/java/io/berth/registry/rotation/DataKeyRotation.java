@@ -4,12 +4,14 @@ import io.berth.authority.RotationPhase;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlJson;
-import io.berth.events.EventClient;
-import io.berth.events.EventStoreException;
-import io.berth.events.Outcome;
+import io.berth.control.EventStoreAddress;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.registry.node.EventStoreTasks;
 import io.berth.registry.rotation.RotationMessages.Resealed;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -22,6 +24,7 @@ public final class DataKeyRotation {
     private final RotationContext context;
     private final RotatingNodes nodes;
     private final Set<String> unreadable = new TreeSet<>();
+    private final Optional<EventStoreTasks> eventStore = EventStoreTasks.find();
     private int count;
 
     public DataKeyRotation(final RotationContext context) {
@@ -32,6 +35,9 @@ public final class DataKeyRotation {
     /** Runs or continues the rotation, and returns the report. */
     public Map<String, Object> run() {
         final Set<String> skipped = new TreeSet<>();
+        if (eventStore.isEmpty()) {
+            context.require(this::requireNoEventStore);
+        }
         nodes.begin(RotationPhase.KEY_ADDED);
         if (nodes.newest().phase() == RotationPhase.KEY_ADDED) {
             context.lines().accept("All nodes have the new key.");
@@ -90,18 +96,19 @@ public final class DataKeyRotation {
     }
 
     private Map<String, String> resealBrokers() {
-        try {
-            new EventClient(context.cluster())
-                    .sources()
-                    .resealBrokers()
-                    .forEach(name -> unreadable.add("the login of broker " + name));
-            return Map.of();
-        } catch (final EventStoreException ex) {
-            return ex.outcome() == Outcome.NO_STORE
-                    ? Map.of()
-                    : Map.of("the event store", ex.getMessage());
-        } catch (final IllegalArgumentException olderMember) {
-            return Map.of("the event store", olderMember.getMessage());
+        return eventStore
+                .flatMap(tasks -> tasks.reseal(context.cluster(), unreadable::add))
+                .map(reason -> Map.of("the event store", reason))
+                .orElse(Map.of());
+    }
+
+    /** Values that two rotations skip are lost, so {@code --skip-late} does not get past this. */
+    private Map<String, String> requireNoEventStore() throws IOException {
+        if (EventStoreAddress.ask(context.anyNode()).isPresent()) {
+            throw new Failure(
+                    Errors.needsPlatform(
+                            "the cluster has an event store, and encrypting its values again"));
         }
+        return Map.of();
     }
 }

@@ -11,7 +11,6 @@ import io.berth.concurrent.Await;
 import io.berth.control.AnyNode;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
-import io.berth.events.EventStoreException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -109,7 +108,7 @@ public record RotationContext(
                 () -> {
                     try {
                         behind.set(step.run());
-                    } catch (final IOException | AdminException | EventStoreException ex) {
+                    } catch (final IOException | AdminException ex) {
                         behind.set(Map.of(CLUSTER, Errors.reason(ex)));
                     }
                     return behind.get().isEmpty();

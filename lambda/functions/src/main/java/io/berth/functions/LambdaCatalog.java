@@ -1,0 +1,117 @@
+package io.berth.functions;
+
+import io.berth.aws.FunctionName;
+import io.berth.catalog.Catalog;
+import io.berth.catalog.CatalogExtension;
+import io.berth.catalog.Change;
+import io.berth.catalog.FunctionFiles;
+import io.berth.client.ClusterHandle;
+import io.berth.client.FunctionInfo;
+import io.berth.client.FunctionSettings;
+import io.berth.client.FunctionVersions;
+import io.berth.code.FunctionSetting;
+import io.berth.code.Manifest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** What the platform adds to a {@link Catalog}: event settings, images and layers. */
+public final class LambdaCatalog implements CatalogExtension {
+    public final EventSettings events;
+    public final ImageCatalog images;
+    public final ImportNotes imports;
+    private final Catalog catalog;
+    private final LayerCatalog layers;
+
+    /** Extends every catalog of this process. */
+    public static final class Factory implements Provider {
+        @Override
+        public CatalogExtension extend(
+                final Catalog catalog,
+                final ClusterHandle cluster,
+                final Duration timeout,
+                final boolean isServer,
+                final Consumer<String> warnings) {
+            return new LambdaCatalog(
+                    catalog, new EventSettings(cluster, timeout, isServer, warnings));
+        }
+    }
+
+    /** A blocking use of the layers. */
+    public interface LayerUse<T> {
+        T of(LayerCatalog layers) throws IOException;
+    }
+
+    private LambdaCatalog(final Catalog catalog, final EventSettings events) {
+        this.catalog = catalog;
+        this.events = events;
+        images = new ImageCatalog(catalog);
+        imports = new ImportNotes(catalog);
+        layers = new LayerCatalog(catalog.storage);
+    }
+
+    public static LambdaCatalog of(final Catalog catalog) {
+        return (LambdaCatalog) catalog.extension();
+    }
+
+    public <T> T layers(final LayerUse<T> use) {
+        return FunctionFiles.access(() -> use.of(layers));
+    }
+
+    @Override
+    public FunctionVersions admit(
+            final FunctionName name,
+            final FunctionVersions read,
+            final FunctionSettings current,
+            final Change change) {
+        return imports.admit(name, read, current, change);
+    }
+
+    /**
+     * Marks a queue that was set directly in the store as a copy, which the store may then remove
+     * by itself.
+     */
+    @Override
+    public void beforeNewCode(final FunctionName name, final FunctionInfo before) {
+        events.offerDeadLetterQueue(name, () -> queueOf(before).isEmpty() ? null : queueOf(before));
+    }
+
+    @Override
+    public void afterNewCode(
+            final FunctionName name, final FunctionInfo before, final Change change) {
+        events.offerDeadLetterQueue(name, () -> changedQueue(name, before, change));
+    }
+
+    @Override
+    public void requireRemovable(final FunctionName name) {
+        events.requireRemovable(name);
+    }
+
+    @Override
+    public void onDeleted(final FunctionName name) {
+        events.onDeleted(name);
+    }
+
+    /** Returns the queue of {@code $LATEST}, which all versions use, or an empty string. */
+    public String deadLetterQueue(final FunctionName name) {
+        return queueOf(catalog.find(name.withQualifier(null)));
+    }
+
+    private String changedQueue(
+            final FunctionName name, final FunctionInfo before, final Change change) {
+        final String queue =
+                change instanceof final Change.Deploy deploy
+                        ? queueOf(deploy.settings())
+                        : deadLetterQueue(name);
+        return queue.equals(queueOf(before)) ? null : queue;
+    }
+
+    private String queueOf(final FunctionInfo function) {
+        return function == null ? "" : queueOf(function.settings());
+    }
+
+    private String queueOf(final FunctionSettings settings) {
+        final Manifest manifest = catalog.files.manifestUnlessLost(settings);
+        return manifest == null ? "" : FunctionSetting.DEAD_LETTER_QUEUE.in(manifest);
+    }
+}
