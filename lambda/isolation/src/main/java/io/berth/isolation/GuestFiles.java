@@ -187,9 +187,7 @@ final class GuestFiles {
         for (final Path path : new TreeSet<>(spec.readOnly())) {
             show(path, entries);
         }
-        if (!spec.isLegacy()) {
-            entries.addAll(bashAsShell);
-        }
+        entries.addAll(bashAsShell);
         entries.add(Entry.readOnly(Path.of(CODE), spec.code()));
         if (spec.runtime() != null) {
             entries.add(Entry.readOnly(Path.of(RUNTIME), spec.runtime()));
@@ -202,9 +200,7 @@ final class GuestFiles {
         if (spec.image() != null) {
             return List.of(BusyBox.IN_GUEST, "sh", "-s");
         }
-        return List.of(
-                spec.isLegacy() || bashAsShell.isEmpty() ? Programs.SHELL : HOST_SHELL.toString(),
-                "-s");
+        return List.of(bashAsShell.isEmpty() ? Programs.SHELL : HOST_SHELL.toString(), "-s");
     }
 
     private static Entry tmp(final GuestSpec spec, final Path disk) {
@@ -315,10 +311,7 @@ final class GuestFiles {
     /** Returns the files that are generated for a guest's /etc, by name. */
     static Map<String, String> etc(final GuestSpec spec, final long serial, final long user) {
         // Telemetry reaches an extension only at the sandbox's own address.
-        final String address =
-                spec.isLegacy() && spec.extensions().isEmpty()
-                        ? "127.0.0.1"
-                        : Family.IPV4.guest((int) (serial % Network.MAX_GUESTS));
+        final String address = Family.IPV4.guest((int) (serial % Network.MAX_GUESTS));
         final Map<String, String> files =
                 new HashMap<>(
                         Map.of(

@@ -21,8 +21,6 @@ import java.util.Map;
  * @param extensions programs that run beside the command, with paths as the guest sees them.
  * @param runtime the read-only content of /var/runtime, or null for none; see {@link
  *     Launcher#runtimePath}.
- * @param isLegacy whether, as in release 0.2, /bin/sh is the host's shell instead of bash, and the
- *     guest's host name resolves to loopback.
  * @param image null unless the code is the root of a container image.
  */
 public record GuestSpec(
@@ -37,7 +35,6 @@ public record GuestSpec(
         int tmpMb,
         List<String> extensions,
         Path runtime,
-        boolean isLegacy,
         GuestImage image) {
     /** The size of /tmp that launchers prepare in advance, which is Lambda's default. */
     public static final int DEFAULT_TMP_MB = 512;
@@ -52,7 +49,7 @@ public record GuestSpec(
         runtime = runtime == null ? null : runtime.toAbsolutePath().normalize();
     }
 
-    /** Describes a guest without /var/runtime, whose /bin/sh is bash. */
+    /** Describes a guest without /var/runtime. */
     public GuestSpec(
             final List<String> command,
             final Map<String, String> environment,
@@ -76,7 +73,6 @@ public record GuestSpec(
                 tmpMb,
                 extensions,
                 null,
-                false,
                 null);
     }
 
@@ -122,7 +118,6 @@ public record GuestSpec(
                 tmpMb,
                 List.of(),
                 runtime,
-                isLegacy,
                 null);
     }
 
@@ -139,7 +134,6 @@ public record GuestSpec(
                 tmpMb,
                 extensions,
                 runtime,
-                isLegacy,
                 image);
     }
 

@@ -109,9 +109,7 @@ final class VmLayout {
     /** Returns the command of the first shell. */
     private List<String> mountBase(final VmOrders orders) {
         orders.add("base").add("bind", "/bin/dash", GuestFiles.HOST_SHELL);
-        if (!spec.isLegacy()) {
-            orders.add("bind", "/bin/bash", "/bin/dash");
-        }
+        orders.add("bind", "/bin/bash", "/bin/dash");
         if (!drives.containsKey(LAYERS)) {
             orders.add("empty", LAYERS);
         }

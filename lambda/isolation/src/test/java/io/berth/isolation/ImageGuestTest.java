@@ -52,7 +52,6 @@ class ImageGuestTest {
                 GuestSpec.DEFAULT_TMP_MB,
                 List.of(),
                 null,
-                false,
                 new GuestImage("/app"));
     }
 

@@ -413,8 +413,7 @@ class LauncherContractTest {
 
     @ParameterizedTest
     @EnumSource(names = {"BUBBLEWRAP", "RUNC"})
-    void shouldHaveBashAndItsOwnAddressUnlessItIsLegacy(final LauncherKind kind)
-            throws IOException {
+    void shouldHaveBashAndItsOwnAddress(final LauncherKind kind) throws IOException {
         final Scripts scripts = scripts(kind);
         final List<String> command =
                 List.of(
@@ -423,27 +422,22 @@ class LauncherContractTest {
                         "echo ${BASH_VERSION:+bash} $(ls /var/runtime) $(grep -c '^127.0.0.1 sandbox' /etc/hosts)");
         final Path runtime =
                 Scripts.writable(scripts.code.resolveSibling("runtime/bootstrap"), "").getParent();
-        for (final boolean keeps : List.of(false, true)) {
-            final GuestSpec spec =
-                    new GuestSpec(
-                            command,
-                            Map.of(),
-                            scripts.code,
-                            List.of(),
-                            Scripts.MEMORY_MB,
-                            "tenant",
-                            "function",
-                            null,
-                            GuestSpec.DEFAULT_TMP_MB,
-                            List.of(),
-                            runtime,
-                            keeps,
-                            null);
-            final boolean isBash = !keeps || Path.of("/bin/sh").toRealPath().endsWith("bash");
-            assertEquals(
-                    (isBash ? "bash bootstrap" : "bootstrap") + (keeps ? " 1" : " 0"),
-                    scripts.run(spec));
-        }
+
+        final GuestSpec spec =
+                new GuestSpec(
+                        command,
+                        Map.of(),
+                        scripts.code,
+                        List.of(),
+                        Scripts.MEMORY_MB,
+                        "tenant",
+                        "function",
+                        null,
+                        GuestSpec.DEFAULT_TMP_MB,
+                        List.of(),
+                        runtime,
+                        null);
+        assertEquals("bash bootstrap 0", scripts.run(spec));
     }
 
     @ParameterizedTest

@@ -18,9 +18,6 @@ public final class Extensions {
 
     private static final int LONGEST_NAME = 255;
 
-    /** The identifier of every internal extension of a legacy function. It gets no events. */
-    private static final String INERT_ID = "00000000-0000-4000-8000-000000000000";
-
     /** The sandbox, as its extensions affect it. */
     public interface Host {
         /** An extension has asked for an event, so the sandbox may have become ready. */
@@ -45,7 +42,6 @@ public final class Extensions {
     private final Guest guest;
     private final Telemetry telemetry;
     private final Host host;
-    private final boolean isLegacy;
     private boolean isAnyRegistered;
     private boolean isRegistrationClosed;
     private boolean isInitialised;
@@ -56,16 +52,13 @@ public final class Extensions {
 
     /**
      * @param programs the paths of the external extensions, which the guest has started.
-     * @param isLegacy whether internal extensions are admitted but ignored, as before release 0.3.
      */
     public Extensions(
             final List<String> programs,
-            final boolean isLegacy,
             final Guest guest,
             final Telemetry telemetry,
             final Host host) {
         this.guest = guest;
-        this.isLegacy = isLegacy;
         this.telemetry = telemetry;
         this.host = host;
         programs.forEach(
@@ -171,11 +164,6 @@ public final class Extensions {
     public String register(final String name, final String body) throws ApiError {
         final Extension known =
                 all.stream().filter(one -> one.name.equals(name)).findFirst().orElse(null);
-        if (known == null && isLegacy) {
-            warnOnce(
-                    "this code was deployed before release 0.3, so its internal extensions get no events: deploy it again");
-            return INERT_ID;
-        }
         if (name == null || name.isEmpty() || name.length() > LONGEST_NAME) {
             throw ApiError.forbidden(
                     "Extension.InvalidExtensionName",
@@ -237,9 +225,6 @@ public final class Extensions {
 
     /** Completes the extension's current event, and answers the poll with its next one. */
     public void next(final String id, final Poll poll) throws ApiError {
-        if (isInert(id)) {
-            return;
-        }
         final Extension extension = find(id);
         final boolean isFirst = extension.isInitialising();
         extension.next(poll);
@@ -256,12 +241,6 @@ public final class Extensions {
     public void failed(
             final String id, final boolean isAtInit, final String errorType, final String reason)
             throws ApiError {
-        if (isInert(id)) {
-            if (isAtInit && !isRegistrationClosed) {
-                host.onExtensionFailed("Extension.InitError", reason);
-            }
-            return;
-        }
         final Extension extension = find(id);
         if (errorType == null || errorType.isEmpty()) {
             throw ApiError.forbidden(
@@ -279,9 +258,6 @@ public final class Extensions {
     /** Subscribes an extension to the Telemetry API or the Logs API. */
     public void subscribe(final String id, final boolean isLogsApi, final String body)
             throws ApiError {
-        if (isInert(id)) {
-            return;
-        }
         final Extension extension = find(id);
         final String api = Subscription.apiName(isLogsApi);
         if (isInitialised) {
@@ -296,7 +272,10 @@ public final class Extensions {
                     "the "
                             + api
                             + " API needs bubblewrap or runc: in the host's network, a port could be any program's";
-            warnOnce(text);
+            if (!hasWarned) {
+                hasWarned = true;
+                host.warn(text);
+            }
             throw new ApiError(202, api + ".NotSupported", text);
         }
         if (telemetry.subscribe(extension.name, subscription)) {
@@ -308,17 +287,6 @@ public final class Extensions {
                                     .put("state", "Subscribed")
                                     .put("types", subscription.types()),
                             LogLevel.INFO));
-        }
-    }
-
-    private boolean isInert(final String id) {
-        return isLegacy && all.stream().noneMatch(one -> one.id.equals(id));
-    }
-
-    private void warnOnce(final String text) {
-        if (!hasWarned) {
-            hasWarned = true;
-            host.warn(text);
         }
     }
 

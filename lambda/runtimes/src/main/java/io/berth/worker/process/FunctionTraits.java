@@ -18,7 +18,6 @@ import java.util.List;
  */
 record FunctionTraits(
         boolean isHandler,
-        boolean isLegacy,
         String handler,
         List<String> extensions,
         LogSettings logging,
@@ -30,7 +29,6 @@ record FunctionTraits(
     static FunctionTraits of(final Manifest manifest, final GuestSpec guest) {
         return new FunctionTraits(
                 manifest.runtime() == FunctionRuntime.HANDLER,
-                manifest.options().isLegacy(),
                 manifest.handler(),
                 guest.extensions(),
                 manifest.options().logging(),

@@ -199,9 +199,7 @@ final class RuntimeSession implements Extensions.Host {
                             shared.telemetryBytes(),
                             function.logging().isJson(),
                             platform::write);
-            extensions =
-                    new Extensions(
-                            function.extensions(), function.isLegacy(), guest, telemetry, this);
+            extensions = new Extensions(function.extensions(), guest, telemetry, this);
             if (state.compareTo(State.INITIALISING) <= 0) {
                 platform.sendTo(telemetry);
                 output.sendTo(telemetry);
@@ -288,7 +286,7 @@ final class RuntimeSession implements Extensions.Host {
         }
         output.drain();
         runs.finishOverdue();
-        if (state == State.INITIALISING && !function.isLegacy()) {
+        if (state == State.INITIALISING) {
             start.continueIfSlow();
             if (runs.isEmpty() && start.isOverdue()) {
                 fail(startTimedOut());

@@ -23,7 +23,6 @@ public final class ThreadSandboxes implements ActiveSandbox.Starter {
     private static final FunctionTraits FUNCTION =
             new FunctionTraits(
                     false,
-                    false,
                     "",
                     List.of(),
                     LogSettings.TEXT,

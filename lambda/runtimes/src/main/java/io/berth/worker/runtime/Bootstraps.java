@@ -116,12 +116,9 @@ final class Bootstraps {
     }
 
     /**
-     * Sets the variables by which the bootstraps for Python and Node adapt, and which they remove.
+     * Sets the variable by which the bootstraps for Python and Node adapt, and which they remove.
      */
     static void describeFunction(final SandboxDraft site) {
-        if (site.isLegacy()) {
-            site.environment.put("_BERTH_LEGACY", "1");
-        }
         if (!site.manifest.options().runtimeName().isEmpty()) {
             site.environment.put("_BERTH_RUNTIME", site.manifest.options().runtimeName());
         }

@@ -112,7 +112,6 @@ public final class CodeCompiler {
                 GuestSpec.DEFAULT_TMP_MB,
                 List.of(),
                 function.runtime(),
-                function.isLegacy(),
                 null);
     }
 

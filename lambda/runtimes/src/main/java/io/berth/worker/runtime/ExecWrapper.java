@@ -10,7 +10,9 @@ import java.util.List;
 final class ExecWrapper {
     private ExecWrapper() {}
 
-    /** Returns the wrapper as the start of a command, or an empty list to run without one. */
+    /**
+     * Returns the wrapper as the start of a command, or an empty list if the function names none.
+     */
     static List<String> of(final SandboxDraft site) throws IOException, NoEntryPoint {
         final String named = site.given(RuntimeChoice.WRAPPER).strip();
         if (named.isEmpty()) {
@@ -21,15 +23,9 @@ final class ExecWrapper {
                 file == null || !Files.isRegularFile(file)
                         ? "does not exist: add it to the code or a layer, or unset the variable"
                         : Executables.faultOf(file);
-        if (fault == null) {
-            return List.of(site.seen(file));
+        if (fault != null) {
+            throw new NoEntryPoint(RuntimeChoice.WRAPPER + " names " + named + ", which " + fault);
         }
-        final String text = RuntimeChoice.WRAPPER + " names " + named + ", which " + fault;
-        if (!site.isLegacy()) {
-            throw new NoEntryPoint(text);
-        }
-        site.notes.accept(
-                "warning: " + text + ". The function runs without it until new code is deployed");
-        return List.of();
+        return List.of(site.seen(file));
     }
 }

@@ -98,7 +98,6 @@ final class ImageRuntime {
                 site.manifest.options().tmpMb(),
                 site.extensions(),
                 null,
-                false,
                 new GuestImage(directory));
     }
 

@@ -165,7 +165,6 @@ final class JavaArchives {
                         GuestSpec.DEFAULT_TMP_MB,
                         List.of(),
                         bootstrap,
-                        false,
                         null);
         final CodeCache.Content archive = CompilerOutput.of(launcher, maker);
         final Path partial = partial(bootstrap);

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Sets the variables that Lambda gives to functions of every runtime. */
 final class LambdaEnvironment {
-    /** The launcher's PATH, which legacy functions keep. */
+    /** The launcher's PATH. */
     static final List<String> SYSTEM_PROGRAMS =
             List.of("/usr/local/bin", "/usr/bin", "/bin", "/usr/local/sbin", "/usr/sbin", "/sbin");
 
@@ -75,7 +75,7 @@ final class LambdaEnvironment {
             final SandboxDraft site, final List<String> programs, final List<String> libraries) {
         final Map<String, String> all = site.environment;
         addDefaults(site);
-        all.putIfAbsent("LANG", site.isLegacy() ? PLAIN_LOCALE : LOCALE);
+        all.putIfAbsent("LANG", LOCALE);
         all.put("_HANDLER", site.manifest.handler());
         all.put("LAMBDA_TASK_ROOT", site.taskRoot);
         all.put("LAMBDA_RUNTIME_DIR", site.runtimeRoot);
@@ -83,14 +83,14 @@ final class LambdaEnvironment {
         site.searchPath(
                 "PATH",
                 List.of(
-                        site.isLegacy() ? List.of() : programs,
+                        programs,
                         SYSTEM_PROGRAMS,
                         site.inLayers(List.of("bin")),
                         site.inDefaultLayer(List.of("bin"))));
         site.searchPath(
                 "LD_LIBRARY_PATH",
                 List.of(
-                        site.isLegacy() ? legacyLibraries(site) : libraries(site, libraries),
+                        libraries(site, libraries),
                         site.inLayers(List.of("lib")),
                         site.inDefaultLayer(List.of("lib"))));
     }
@@ -106,9 +106,7 @@ final class LambdaEnvironment {
     }
 
     private static void addDefaults(final SandboxDraft site) {
-        if (!site.isLegacy()) {
-            addDummyToken(site);
-        }
+        addDummyToken(site);
         DEFAULTS.forEach(site.environment::putIfAbsent);
         site.environment.putIfAbsent("AWS_REGION", site.manifest.region());
         site.environment.putIfAbsent("AWS_DEFAULT_REGION", site.manifest.region());
@@ -171,16 +169,5 @@ final class LambdaEnvironment {
                         List.of(site.taskRoot, site.taskRoot + "/lib"))
                 .flatMap(List::stream)
                 .toList();
-    }
-
-    private static List<String> legacyLibraries(final SandboxDraft site) {
-        final Path lib = site.code.resolve("lib");
-        if (!site.environment.containsKey("LD_LIBRARY_PATH")
-                && HostPrograms.list(lib).stream()
-                        .anyMatch(file -> file.toString().matches(".*\\.so[.0-9]*"))) {
-            site.notes.accept(
-                    "warning: the libraries in lib come before the system's, unlike in Lambda, until new code is deployed");
-        }
-        return Files.isDirectory(lib) ? List.of(site.taskRoot + "/lib") : List.of();
     }
 }

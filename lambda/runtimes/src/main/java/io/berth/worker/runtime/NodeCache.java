@@ -37,7 +37,7 @@ final class NodeCache {
      * @param node the interpreter and its options. V8 accepts only code made with the same ones.
      */
     static void attach(final SandboxDraft site, final List<String> node) {
-        if (site.isLegacy() || zipBytes(site) < MIN_ZIP_BYTES || !hasPlainLoader(site)) {
+        if (zipBytes(site) < MIN_ZIP_BYTES || !hasPlainLoader(site)) {
             return;
         }
         final List<String> command = new ArrayList<>(node);

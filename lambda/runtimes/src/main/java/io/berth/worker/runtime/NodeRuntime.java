@@ -95,24 +95,19 @@ final class NodeRuntime implements ManagedRuntime {
                 "NODE_PATH",
                 List.of(
                         site.inLayers(ofLayer),
-                        site.isLegacy()
-                                ? List.of()
-                                : List.of(site.runtimeRoot + "/node_modules", site.runtimeRoot),
+                        List.of(site.runtimeRoot + "/node_modules", site.runtimeRoot),
                         List.of(site.taskRoot),
                         site.inDefaultLayer(ofLayer),
                         installedSdk(site, interpreter)));
         Bootstraps.describeFunction(site);
         final List<String> command = new ArrayList<>(List.of(interpreter.program().toString()));
         final String heap = "--max-old-space-size=" + site.heapMb();
-        if (site.isLegacy()) {
-            site.environment.merge("NODE_OPTIONS", heap, (given, ours) -> ours + " " + given);
-        } else {
-            // An argument would override the function's NODE_OPTIONS.
-            final String given = site.given("NODE_OPTIONS").replace('_', '-');
-            Stream.of("--expose-gc", "--max-http-header-size=81920", heap)
-                    .filter(option -> !given.contains(option.split("=")[0]))
-                    .forEach(command::add);
-        }
+
+        // An argument would override the function's NODE_OPTIONS.
+        final String given = site.given("NODE_OPTIONS").replace('_', '-');
+        Stream.of("--expose-gc", "--max-http-header-size=81920", heap)
+                .filter(option -> !given.contains(option.split("=")[0]))
+                .forEach(command::add);
         NodeCache.attach(site, command);
         command.add(site.runtimeRoot + "/bootstrap.cjs");
         return command;

@@ -133,17 +133,17 @@ public record RuntimeSettings(
      */
     public List<String> labelsToTry(final String own, final Consumer<String> warnings) {
         final Map<FunctionRuntime, Offer> offers = offers();
-        // The labels of release 0.2 come first, so that they fit wherever they did then.
-        final List<String> older = new ArrayList<>();
-        final List<String> newer = new ArrayList<>();
+        // The labels that most functions need come first, and are the last to be given up.
+        final List<String> basic = new ArrayList<>();
+        final List<String> further = new ArrayList<>();
         if (!offers.isEmpty()) {
-            newer.add(RuntimeLabels.LEVEL);
+            further.add(RuntimeLabels.LEVEL);
         }
         for (final FunctionRuntime runtime : offers.keySet()) {
             switch (runtime) {
-                case IMAGE -> newer.add(RuntimeLabels.ofImages(ARCHITECTURE));
-                case RUBY -> newer.add(runtime.label());
-                default -> older.add(runtime.label());
+                case IMAGE -> further.add(RuntimeLabels.ofImages(ARCHITECTURE));
+                case RUBY -> further.add(runtime.label());
+                default -> basic.add(runtime.label());
             }
         }
         final Consumer<String> warn =
@@ -155,8 +155,8 @@ public record RuntimeSettings(
                                                 label.equals(RuntimeLabels.LEVEL)
                                                         ? "with layers"
                                                         : "of that runtime"));
-        final String few = add(own, older, warn);
-        final String more = add(few, newer, warn);
+        final String few = add(own, basic, warn);
+        final String more = add(few, further, warn);
         return Stream.of(add(more, preferredLabels(offers), label -> {}), more, few)
                 .distinct()
                 .filter(labels -> !labels.equals(own))

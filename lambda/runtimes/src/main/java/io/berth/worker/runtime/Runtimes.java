@@ -91,7 +91,7 @@ public final class Runtimes {
             site.environment.putIfAbsent(OldSdks.VARIABLE, "true");
         }
         final String mismatch = mismatch(code.manifest(), version);
-        if (!mismatch.isEmpty() && !site.isLegacy()) {
+        if (!mismatch.isEmpty()) {
             requireAllowance(code.manifest(), version);
             notes.accept("warning: " + mismatch);
         }
@@ -116,7 +116,6 @@ public final class Runtimes {
                         site.manifest.options().tmpMb(),
                         site.extensions(),
                         bootstrap,
-                        site.isLegacy(),
                         null);
         final SparePlan spare = own == null ? null : SparePlan.of(site, interpreter, guest);
         return new Launch(
@@ -195,9 +194,8 @@ public final class Runtimes {
         final FunctionRuntime runtime = manifest.runtime();
         final String asked = runtime.versionIn(manifest.options().runtimeName());
         // Berth's own handlers need the worker's classes, which an older Java cannot load.
-        final boolean isChosen =
-                !manifest.options().isLegacy() && runtime != FunctionRuntime.HANDLER;
-        final String version = isChosen ? offer.choose(runtime, asked) : "";
+        final String version =
+                runtime == FunctionRuntime.HANDLER ? "" : offer.choose(runtime, asked);
         final String name =
                 "bootstrap-"
                         + runtime.text()

@@ -85,12 +85,8 @@ final class SandboxDraft {
         if (bootstrap != null) {
             runtimeRoot = launcher.runtimePath(bootstrap);
         } else {
-            runtimeRoot = isIsolated() && !isLegacy() ? "/var/runtime" : taskRoot;
+            runtimeRoot = isIsolated() ? "/var/runtime" : taskRoot;
         }
-    }
-
-    boolean isLegacy() {
-        return manifest.options().isLegacy();
     }
 
     /** Returns whether the sandbox has a file system of its own, with Lambda's paths. */
@@ -123,7 +119,7 @@ final class SandboxDraft {
 
     /** Returns these directories under /opt. Without namespaces, /opt is the host's own. */
     List<String> inLayers(final List<String> directories) {
-        return layers == null && (isLegacy() || !isIsolated())
+        return layers == null && !isIsolated()
                 ? List.of()
                 : directories.stream().map(directory -> layersRoot + "/" + directory).toList();
     }
@@ -153,7 +149,7 @@ final class SandboxDraft {
      */
     List<String> extensions() throws IOException, NoEntryPoint {
         final Map<String, String> byName = new TreeMap<>();
-        if (defaultLayer != null && !isLegacy()) {
+        if (defaultLayer != null) {
             addExtensions(defaultLayer.resolve(EXTENSIONS), defaultLayer.toString(), byName);
         }
         if (layers != null) {

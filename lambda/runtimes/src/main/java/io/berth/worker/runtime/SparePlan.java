@@ -23,7 +23,7 @@ public record SparePlan(SpareKind kind, Map<String, String> extras) {
     private static final Pattern AT_START =
             Pattern.compile(
                     "(LD|LC|MALLOC|MIMALLOC|GLIBC|OPENSSL|SSL_CERT)_.*"
-                            + "|LANG|LANGUAGE|LOCPATH|GCONV_PATH|NLSPATH|TZDIR|_BERTH_LEGACY");
+                            + "|LANG|LANGUAGE|LOCPATH|GCONV_PATH|NLSPATH|TZDIR");
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 
@@ -87,9 +87,7 @@ public record SparePlan(SpareKind kind, Map<String, String> extras) {
             return false;
         }
         final String linked = LINKED.computeIfAbsent(interpreter.program(), SparePlan::linkedTo);
-        // A legacy function's libraries come before the system's, so they may replace any.
-        return site.isLegacy()
-                || !linked.contains(" => ")
+        return !linked.contains(" => ")
                 || libraries.stream().anyMatch(name -> linked.contains(name + " => "));
     }
 

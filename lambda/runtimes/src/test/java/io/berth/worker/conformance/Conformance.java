@@ -87,7 +87,6 @@ abstract class Conformance {
                                 Path.of(
                                         "../../docs/lambda/develop",
                                         language.name().replace("node", "nodejs") + ".md"))
-                        .concat(Files.readString(Path.of("../../CHANGELOG.md")))
                         .replaceAll("\\s+", " ");
         final List<DynamicTest> tests = new ArrayList<>();
         for (final Path file : caseFiles()) {

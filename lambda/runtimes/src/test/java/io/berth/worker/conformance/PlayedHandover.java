@@ -29,7 +29,7 @@ final class PlayedHandover {
         environment.forEach((name, value) -> function.append(name + "=" + value + "\0"));
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             server.setSoTimeout(PATIENCE_MS);
-            environment.keySet().retainAll(List.of("PATH", "LANG", "_BERTH_LEGACY"));
+            environment.keySet().retainAll(List.of("PATH", "LANG"));
             environment.put("TZ", ":UTC");
             environment.put("_BERTH_SPARE", "1");
             environment.put("AWS_LAMBDA_RUNTIME_API", "127.0.0.1:" + server.getLocalPort());

@@ -270,17 +270,4 @@ class ExtensionApiTest extends PlayedSandbox {
         pass(0);
         assertHas(box.problem().text(), "extension agent had not registered under its file name");
     }
-
-    @Test
-    void shouldAdmitButIgnoreTheInternalExtensionsOfALegacyFunction() {
-        isLegacy = true;
-        start();
-        register("silent", "\"INVOKE\"");
-        final Call call = deliver();
-        final EmbeddedChannel late = poll(register("", BOTH));
-        assertHas(request("PUT /2022-07-01/telemetry", "Host: berth", ""), " 200 ");
-        ask(runtime, post(RESPONSE, "", "1") + NEXT);
-        assertTrue(call.isOver);
-        assertEquals("", read(late));
-    }
 }

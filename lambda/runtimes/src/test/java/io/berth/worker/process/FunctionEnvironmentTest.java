@@ -105,7 +105,7 @@ class FunctionEnvironmentTest extends RealProcesses {
     }
 
     @Test
-    void shouldRunTheVersionThatIsAskedForUnlessTheFunctionIsLegacy() throws IOException {
+    void shouldRunTheVersionThatIsAskedFor() throws IOException {
         final String usual = describe(Map.of(), SandboxOptions.DEFAULTS).get("version").asText();
         // On a host with one Python this is the default's version. RuntimeSettingsTest has several.
         final String other =
@@ -126,18 +126,6 @@ class FunctionEnvironmentTest extends RealProcesses {
                         SandboxOptions.DEFAULTS.with(o -> o.runtimeName = "python" + other));
         assertEquals(other, seen.get("version").asText());
         assertTrue(seen.get("first").asBoolean());
-
-        final JsonNode legacy =
-                describe(
-                        Map.of(RuntimeChoice.WRAPPER, "/opt/absent"),
-                        SandboxOptions.LEGACY.with(o -> o.runtimeName = "python" + other));
-        assertEquals(usual, legacy.get("version").asText());
-        assertEquals("/var/task/lib", legacy.get("LD_LIBRARY_PATH").asText());
-        assertFalse(legacy.has("AWS_SESSION_TOKEN"));
-        assertEquals("/tmp", legacy.get("TMPDIR").asText());
-        assertEquals("berth", legacy.get("AWS_SECRET_ACCESS_KEY").asText());
-        awaitLogged("warning: the libraries in lib come before the system's");
-        awaitLogged("warning: AWS_LAMBDA_EXEC_WRAPPER names /opt/absent, which does not exist");
     }
 
     @Test

@@ -58,7 +58,6 @@ abstract class PlayedSandbox implements Guest, ActiveSandbox {
     CompletableFuture<GuestEnd> end;
     RuntimeSession session;
     boolean isHandler;
-    boolean isLegacy;
     List<String> programs = List.of();
     LogSettings logging = LogSettings.TEXT;
     boolean hasOwnPorts = true;
@@ -209,7 +208,6 @@ abstract class PlayedSandbox implements Guest, ActiveSandbox {
                         spec,
                         new FunctionTraits(
                                 isHandler,
-                                isLegacy,
                                 "f.h",
                                 programs,
                                 logging,

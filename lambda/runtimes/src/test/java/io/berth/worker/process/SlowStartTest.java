@@ -9,8 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.isolation.GuestEnd;
 import io.berth.worker.sandbox.HostDriver.Call;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Starts that are slow or fail. */
 class SlowStartTest extends PlayedSandbox {
@@ -85,12 +83,9 @@ class SlowStartTest extends PlayedSandbox {
         assertEquals("starting", box.state);
     }
 
-    @ParameterizedTest
-    @CsvSource({"true,120", "false,10"})
-    void shouldLeaveALegacyFunctionOrAShortTimeoutToTheBalancer(
-            final boolean legacy, final long timeoutSeconds) {
-        isLegacy = legacy;
-        driver.timeoutNs = timeoutSeconds * 1_000_000_000;
+    @Test
+    void shouldLeaveAShortTimeoutToTheBalancer() {
+        driver.timeoutNs = 10_000_000_000L;
         start();
         pass(10_000);
         assertEquals("starting", box.state);

@@ -5,7 +5,7 @@ const { header, whole } = require("./connection.cjs");
 const { contextOf } = require("./context.cjs");
 const { describe, runtimeError } = require("./errors.cjs");
 const { logError } = require("./logging.cjs");
-const { isClient4, isConcurrent, isLegacy } = require("./settings.cjs");
+const { isClient4, isConcurrent } = require("./settings.cjs");
 
 /**
  * @typedef {object} Loop Takes calls from the worker.
@@ -124,12 +124,11 @@ function buffered(handler) {
   let returns;
 
   return (call) => {
-    /** @type {(() => void) | undefined} Sends the callback's result, which awaits an empty loop. */
-    let sendWaiting;
+    /** Whether the callback's result awaits an empty loop. */
+    let isWaiting = false;
     /** @type {(error?: unknown, result?: unknown) => void} */
     const done = (error, result) => {
-      if (call.isAnswered) return;
-      if (sendWaiting) return isLegacy ? sendWaiting() : undefined;
+      if (call.isAnswered || isWaiting) return;
       if (error === undefined || error === null) call.succeed(result);
       else call.fail(error);
     };
@@ -138,7 +137,7 @@ function buffered(handler) {
     /** @param {unknown} error */
     const fail = (error) => {
       if (!isClient4) done(error ?? "handled");
-      else if (!call.isAnswered && !sendWaiting) call.fail(error);
+      else if (!call.isAnswered && !isWaiting) call.fail(error);
     };
     /** @param {unknown} result */
     const resolve = (result) => {
@@ -154,11 +153,13 @@ function buffered(handler) {
       context.callbackWaitsForEmptyEventLoop || !("callbackWaitsForEmptyEventLoop" in context);
     /** @type {typeof done} */
     const callback = (error, result) => {
-      if (call.isAnswered || sendWaiting) return;
-      const isSuccess = isLegacy ? !error : error === undefined || error === null;
-      if (!isSuccess) call.fail(error);
+      if (call.isAnswered || isWaiting) return;
+      if (error !== undefined && error !== null) call.fail(error);
       else if (isConcurrent || !waits()) succeed(result);
-      else whenIdle((sendWaiting = () => call.succeed(result)));
+      else {
+        isWaiting = true;
+        whenIdle(() => call.succeed(result));
+      }
     };
 
     /** @type {unknown} */
@@ -172,9 +173,9 @@ function buffered(handler) {
       context = contextOf(call, { succeed, fail, done });
       const returned = handler(call.event(), context, callback);
       if (typeof returned?.then === "function") {
-        mustSettle ||= isClient4 || isLegacy;
+        mustSettle ||= isClient4;
         returned.then(resolve, fail);
-      } else if (!call.isAnswered && !sendWaiting) {
+      } else if (!call.isAnswered && !isWaiting) {
         const meaning = (returns ??= require("./returns.cjs")).interpret(handler, returned);
         fallback = meaning.result;
         if (meaning.isFinal) resolve(fallback);

@@ -4,12 +4,12 @@
 const fs = require("node:fs");
 const path = require("node:path");
 const { runtimeError } = require("./errors.cjs");
-const { compiled, isClient4, isLegacy } = require("./settings.cjs");
+const { compiled, isClient4 } = require("./settings.cjs");
 
 /** @typedef {(url: string) => Promise<any>} Import */
 
 const ROOT = String(process.env.LAMBDA_TASK_ROOT);
-const ENDINGS = isLegacy ? [".js", ".mjs", ".cjs", "/index.js", ""] : ["", ".js", ".mjs", ".cjs"];
+const ENDINGS = ["", ".js", ".mjs", ".cjs"];
 
 /** @param {string} file */
 const isFile = (file) => fs.existsSync(file) && !fs.existsSync(`${file}/`);
@@ -90,7 +90,7 @@ function candidates(directory, parts) {
     const file = ending === "/package.json" ? require.resolve(`${stem}/`) : stem + ending;
     found.push({ file, keys: parts.slice(length) });
   }
-  if (found.length > 0) return isLegacy ? found.reverse() : found;
+  if (found.length > 0) return found;
   return [{ file: require.resolve(parts[0], { paths: [ROOT, directory] }), keys: parts.slice(1) }];
 }
 

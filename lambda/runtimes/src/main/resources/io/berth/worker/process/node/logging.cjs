@@ -5,7 +5,7 @@ const fs = require("node:fs");
 const { format } = require("node:util");
 const { currentTenantId, requestId } = require("./context.cjs");
 const { asError, detail } = require("./errors.cjs");
-const { isClient4, isConcurrent, isLegacy } = require("./settings.cjs");
+const { isClient4, isConcurrent } = require("./settings.cjs");
 
 const LEVELS = ["TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL"];
 const isJson = process.env.AWS_LAMBDA_LOG_FORMAT?.toUpperCase() === "JSON";
@@ -100,7 +100,6 @@ function patchConsole() {
 function logError(title, thrown) {
   try {
     if (isJson) console.error(asError(thrown));
-    else if (isLegacy) console.error(thrown);
     else console.error(title, `\t${detail(asError(thrown))}`);
   } catch {
     // The caller must hear of the failure even if it cannot be logged.

@@ -9,7 +9,7 @@ const { describe, runtimeError } = require("./errors.cjs");
 const { load } = require("./handlers.cjs");
 const { logError, patchConsole } = require("./logging.cjs");
 const { serveOne, serveSeveral } = require("./loops.cjs");
-const { isClient4, isConcurrent, isLegacy } = require("./settings.cjs");
+const { isClient4, isConcurrent } = require("./settings.cjs");
 
 // Wrappers copy these marks from a handler, so they have Lambda's names.
 const STREAMS = Symbol.for("aws.lambda.runtime.handler.streaming");
@@ -35,7 +35,7 @@ function crash(title, thrown, status) {
   logError(title, thrown);
   if (isCrashing) return;
   isCrashing = true;
-  abort(thrown, () => process.exit(isClient4 || isLegacy ? 1 : status));
+  abort(thrown, () => process.exit(isClient4 ? 1 : status));
 }
 
 /** @type {(reason: unknown, promise: Promise<unknown>) => void} */
@@ -96,10 +96,7 @@ function onLoadFailure(thrown) {
 /** @param {import("./handlers.cjs").Import} importUrl */
 function start(importUrl) {
   patchConsole();
-  if (
-    isLegacy ||
-    !["1", "true"].includes(process.env.AWS_LAMBDA_NODEJS_NO_GLOBAL_AWSLAMBDA ?? "")
-  ) {
+  if (!["1", "true"].includes(process.env.AWS_LAMBDA_NODEJS_NO_GLOBAL_AWSLAMBDA ?? "")) {
     Object.assign((Object(globalThis).awslambda ??= {}), {
       InvokeStore: store,
       streamifyResponse,
@@ -107,7 +104,7 @@ function start(importUrl) {
     });
   }
   // Lambda has no main module. Libraries would take its directory for the application's.
-  if (!isLegacy) process.mainModule = undefined;
+  process.mainModule = undefined;
   process.on("uncaughtException", (thrown) => crash("Uncaught Exception", thrown, 129));
   process.on("unhandledRejection", onUnhandledRejection);
 

@@ -2,7 +2,7 @@
 // to Node 22, and waits for context.succeed. Berth takes it as the result where that does no harm.
 "use strict";
 
-const { isClient4, isConcurrent, isLegacy } = require("./settings.cjs");
+const { isClient4, isConcurrent } = require("./settings.cjs");
 
 /** @typedef {"never" | "maybe" | "surely"} Chance */
 
@@ -56,9 +56,8 @@ function interpret(handler, returned) {
   let chance = chances.get(handler);
   if (!chance) chances.set(handler, (chance = readChance(handler)));
   if (isData(returned)) {
-    // Berth 0.2 did not wait, and among concurrent calls the wait would never end.
-    const mayWait = !isLegacy && !isConcurrent;
-    const waits = mayWait && (chance === "surely" || (chance === "maybe" && !isClient4));
+    // Among concurrent calls the wait would never end.
+    const waits = !isConcurrent && (chance === "surely" || (chance === "maybe" && !isClient4));
     return { result: returned, isFinal: !waits };
   }
   // Among concurrent calls, the event loop is never empty.

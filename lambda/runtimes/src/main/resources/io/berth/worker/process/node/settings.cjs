@@ -6,10 +6,8 @@ const { env } = process;
 const runtimes = `${env._BERTH_RUNTIME} ${env.AWS_EXECUTION_ENV}`;
 const version = /nodejs(\d+)/.exec(runtimes)?.[1] ?? process.versions.node;
 const callsAtOnce = Number(env.AWS_LAMBDA_MAX_CONCURRENCY ?? 1);
-const isLegacy = env._BERTH_LEGACY === "1";
 const compiled = env._BERTH_COMPILED;
 delete env._BERTH_COMPILED;
-delete env._BERTH_LEGACY;
 delete env._BERTH_RUNTIME;
 
 module.exports = {
@@ -17,8 +15,6 @@ module.exports = {
   /** The file with the cache of the function's modules, once the worker has made it. */
   compiled,
   isConcurrent: callsAtOnce > 1,
-  /** The code was deployed with Berth 0.1 or 0.2. */
-  isLegacy,
   /** Lambda would use version 4 of its runtime client, not version 3. */
-  isClient4: !isLegacy && (parseInt(version) >= 24 || callsAtOnce > 1),
+  isClient4: parseInt(version) >= 24 || callsAtOnce > 1,
 };

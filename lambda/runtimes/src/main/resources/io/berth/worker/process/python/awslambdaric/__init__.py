@@ -23,9 +23,6 @@ CALLS_AT_ONCE = int(os.environ.get("AWS_LAMBDA_MAX_CONCURRENCY", "1"))
 LOGS_JSON = os.environ.get("AWS_LAMBDA_LOG_FORMAT", "").upper() == "JSON"
 LOG_LEVEL = os.environ.get("AWS_LAMBDA_LOG_LEVEL", "").upper().replace("TRACE", "DEBUG")
 
-# Whether the code was deployed with Berth 0.1 or 0.2.
-IS_LEGACY = os.environ.get("_BERTH_LEGACY") == "1"
-
 # Each call uses the dictionary of bytes in its _data, which is several times faster.
 ENVIRON: "Any" = os.environ
 

@@ -4,7 +4,7 @@ import os
 import sys
 from _frozen_importlib_external import PathFinder
 
-from . import IS_LEGACY, TYPE_CHECKING, bootstrap, output
+from . import TYPE_CHECKING, bootstrap, output
 
 if TYPE_CHECKING:
     from typing import Any
@@ -64,23 +64,10 @@ class PreloadedFinder:
         return spec
 
 
-def let_code_hide_modules(code: str) -> None:
-    """Berth 0.2 preferred the function's files, and a function of that time may rely on it."""
-    for file in sorted(os.listdir(code)):
-        name = file.partition(".")[0]
-        if name in PRELOADED and getattr(PathFinder.find_spec(name, [code]), "origin", None):
-            PRELOADED.remove(name)
-            output.log_sink.log(
-                f"berth: {file} hides Python's module {name}. Rename it before you deploy new code,"
-                " which gets Python's module, as in Lambda."
-            )
-
-
 def extend_search_path(code: str, layers: "list[str]") -> None:
     """Layers go before Python's library, but after the function's own PYTHONPATH."""
     runtime = sys.path[0]
-    if not IS_LEGACY:
-        os.environ.setdefault("PYTHONPATH", runtime)
+    os.environ.setdefault("PYTHONPATH", runtime)
     first = 0
     if os.environ.get("PYTHONPATH", runtime) != runtime:
         archive = "/python%d%d.zip" % sys.version_info[:2]  # the first entry of the library
@@ -97,12 +84,10 @@ def extend_search_path(code: str, layers: "list[str]") -> None:
 def main() -> None:
     code = os.environ["LAMBDA_TASK_ROOT"]
     layers = [path for path in os.environ.get("_BERTH_PATHS", "").split(":") if os.path.isdir(path)]
-    for name in "_BERTH_LEGACY", "_BERTH_PATHS", "_BERTH_RUNTIME":
+    for name in "_BERTH_PATHS", "_BERTH_RUNTIME":
         os.environ.pop(name, None)
     client = bootstrap.LambdaRuntimeClient(os.environ["AWS_LAMBDA_RUNTIME_API"])
     output.install()
-    if IS_LEGACY:
-        let_code_hide_modules(code)
     finders: "list[Any]" = sys.meta_path
     finders.insert(finders.index(PathFinder), PreloadedFinder(sys.path[:], [code, *layers]))
     if "logging" in sys.modules:  # a wrapper or a .pth file of the host has imported it

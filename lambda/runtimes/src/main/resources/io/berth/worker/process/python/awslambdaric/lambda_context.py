@@ -3,7 +3,7 @@
 import os
 import time
 
-from . import ENVIRON, IS_LEGACY, TYPE_CHECKING
+from . import ENVIRON, TYPE_CHECKING
 from .output import log_sink
 
 if TYPE_CHECKING:
@@ -19,20 +19,17 @@ def describe(value: object, fields: "Iterable[str]") -> str:
 
 
 class Record:
-    """Has only the fields in the __slots__ of its subclass. In Berth 0.2 it could have any."""
+    """Has only the fields in the __slots__ of its subclass."""
 
-    __slots__: "Any" = ["__dict__"] if IS_LEGACY else []
+    __slots__: "Any" = []
 
     @classmethod
     def _of(cls, given: "dict[str, Any] | None") -> "Any":
-        # Berth 0.2 ran a call whose "client" was no object.
-        if given is None or IS_LEGACY and not isinstance(given, dict):
+        if given is None:
             return None
         record = cls()
         for field in cls.__slots__:
             setattr(record, field, given.get(field))
-        if IS_LEGACY:
-            vars(record).update(given)
         return record
 
     def __repr__(self) -> str:

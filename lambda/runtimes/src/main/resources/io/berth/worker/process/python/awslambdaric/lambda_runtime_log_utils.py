@@ -1,10 +1,9 @@
 """Gives the root logger Lambda's handler. It is imported as soon as logging is."""
 
 import logging
-import sys
 import time
 
-from . import IS_LEGACY, LOG_LEVEL, LOGS_JSON, TYPE_CHECKING, current
+from . import LOG_LEVEL, LOGS_JSON, TYPE_CHECKING, current
 from .output import log_sink
 
 if TYPE_CHECKING:
@@ -30,14 +29,6 @@ class LambdaLoggerHandlerWithFrameType(LambdaLoggerHandler):
     """The handler has this name if the function sets a log format or level."""
 
     __module__ = "awslambdaric.bootstrap"
-
-
-class LegacyHandler(logging.StreamHandler):  # type: ignore[type-arg]
-    """The handler of Berth 0.2. It prints errors of formatting, and the call goes on."""
-
-    def format(self, record: logging.LogRecord) -> str:
-        text = super().format(record)
-        return text[:-1] if text.endswith("\n") else text
 
 
 class LambdaLoggerFilter(logging.Filter):
@@ -93,9 +84,7 @@ class JsonFormatter(logging.Formatter):
 def install() -> None:
     setattr(logging.Formatter, "converter", time.gmtime)
     handler: logging.Handler
-    if IS_LEGACY:
-        handler = LegacyHandler(sys.stdout)
-    elif LOGS_JSON or LOG_LEVEL:
+    if LOGS_JSON or LOG_LEVEL:
         handler = LambdaLoggerHandlerWithFrameType(log_sink)
     else:
         handler = LambdaLoggerHandler(log_sink)

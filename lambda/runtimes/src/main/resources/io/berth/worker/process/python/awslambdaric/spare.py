@@ -5,7 +5,6 @@ import os
 import sys
 import time
 
-from . import IS_LEGACY
 from .lambda_runtime_marshaller import minor_version
 
 # Lambda has imported these before any function. Importing logging would also configure it.
@@ -38,9 +37,8 @@ def become(environment: "dict[bytes, bytes]") -> None:
 
 def await_function() -> None:
     __import__("awslambdaric.__main__")
-    if not IS_LEGACY:  # whose files may hide Python's modules
-        for name in COMMON_MODULES:
-            __import__(name)
+    for name in COMMON_MODULES:
+        __import__(name)
     assumed = settings()
     host, port = os.environ["AWS_LAMBDA_RUNTIME_API"].split(":")
     worker = _socket.socket()
