@@ -24,8 +24,7 @@ public final class WorkerCertificate implements AutoCloseable {
      * Starts to ask the nodes for a certificate, and returns immediately.
      *
      * @param keyFile the file of its key pair, or null.
-     * @param hasLinks whether the certificate must have the name, which a node of release 0.4
-     *     refuses.
+     * @param hasLinks whether the certificate must have the name, which callers check on a link.
      */
     public WorkerCertificate(
             final String ingress,

@@ -1,7 +1,6 @@
 package io.berth.worker.protocol;
 
 import io.berth.schemas.protocol.OfferServerEncoder;
-import io.berth.wire.ServerLimits;
 import java.util.List;
 
 /** Repeats the worker's offers, which get no response, from each registration on (rule 72). */
@@ -31,9 +30,7 @@ final class OfferSender {
     }
 
     int poll(final long nowNs) {
-        if (offers.isEmpty()
-                || registration.featureLevel < ServerLimits.LEVEL
-                || registration.draining) {
+        if (offers.isEmpty() || !registration.isLevelKnown() || registration.draining) {
             return 0;
         }
         if (registrationEpoch != registration.registrationEpoch) {

@@ -17,7 +17,6 @@ import io.berth.wire.StructureCheck;
  * an idle cluster.
  */
 final class PulseSender {
-    private static final int LOAD_LEVEL = 3;
     private static final int MAX_FUNCTIONS = 24;
     private static final long MAX_UINT32 = 0xFFFF_FFFEL;
     private static final int MAX_SPEED = 0xFFFE;
@@ -73,7 +72,7 @@ final class PulseSender {
         this.use = use;
     }
 
-    /** Suspends load reports, since a new registration may be with a restored, older cluster. */
+    /** Forgets the level, since a new registration may be with a restored cluster. */
     void registered() {
         registration.featureLevel = 0;
         isUnknown = true;
@@ -91,7 +90,7 @@ final class PulseSender {
     }
 
     int poll(final long nowNs, final long lastEventSent) {
-        final boolean isWanted = registration.featureLevel >= LOAD_LEVEL;
+        final boolean isWanted = registration.isLevelKnown();
         if (isWanted && load.cores > 0) {
             lookForNews(nowNs);
         }
@@ -165,7 +164,11 @@ final class PulseSender {
             length = writeLoad(nowNs);
         } else {
             pulse.functionsCount(0);
-            length = downgrade.to(LOAD_LEVEL - 1, registration.buffer, pulse.limit());
+            length =
+                    downgrade.to(
+                            WorkerPulseEncoder.coresSinceVersion() - 1,
+                            registration.buffer,
+                            pulse.limit());
         }
         if (!registration.send(length - MessageHeaderEncoder.ENCODED_LENGTH)) {
             return false;

@@ -4,7 +4,6 @@ import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerHelloEncoder;
 import io.berth.wire.Downgrade;
-import io.berth.wire.MicroVms;
 import io.berth.wire.StructureCheck;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -141,7 +140,10 @@ final class Registrar {
                 .endpoint(settings.endpoint())
                 .labels(hasListToTry() ? labelLists.get(refusedLists) : settings.labels());
         // The cluster's level is not known yet, and only micro-VMs need the newest form.
-        final int version = settings.guestOverheadMb() > 0 ? MicroVms.LEVEL : 1;
+        final int version =
+                settings.guestOverheadMb() > 0
+                        ? WorkerHelloEncoder.guestOverheadMbSinceVersion()
+                        : 1;
         return registration.send(
                 downgrade.to(version, registration.buffer, hello.limit())
                         - MessageHeaderEncoder.ENCODED_LENGTH);

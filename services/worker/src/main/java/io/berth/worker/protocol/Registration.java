@@ -7,6 +7,9 @@ import org.agrona.MutableDirectBuffer;
 
 /** The worker's registration with the balancer: state shared by all parts of the protocol. */
 final class Registration {
+    /** The feature level below which no leader of this release serves. */
+    private static final int OLDEST_SERVED = 5;
+
     /** An idle worker contacts the leader more often than this, even with a longer lease. */
     private static final long HEARD_NS = 1_000_000_000L;
 
@@ -120,5 +123,10 @@ final class Registration {
     void numberedSent(final long nowNs, final long lastEventInMessage) {
         lease.sent(nowNs, lastEventInMessage);
         confirmDue = false;
+    }
+
+    /** Whether the leader has named a level at which it reads load, offers and replacements. */
+    boolean isLevelKnown() {
+        return featureLevel >= OLDEST_SERVED;
     }
 }

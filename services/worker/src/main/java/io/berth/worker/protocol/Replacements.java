@@ -8,7 +8,6 @@ import io.berth.schemas.protocol.WorkerEventKind;
  * 64).
  */
 final class Replacements {
-    private static final int FEATURE_LEVEL = 4;
     private static final long LONGEST_WAIT_NS = 5_000_000_000L;
 
     /**
@@ -47,7 +46,7 @@ final class Replacements {
 
     /** Sends the requests that are due, and returns whether the worker should continue to serve. */
     boolean poll(final long nowNs) {
-        if (registration.featureLevel < FEATURE_LEVEL
+        if (!registration.isLevelKnown()
                 || !registration.hearsLeader(nowNs)
                 || nowNs - beginNs >= Math.min(LONGEST_WAIT_NS, registration.settings.drainNs())) {
             return false;

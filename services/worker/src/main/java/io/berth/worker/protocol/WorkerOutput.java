@@ -17,8 +17,7 @@ public interface WorkerOutput {
     boolean sendToBalancer(DirectBuffer message, int length);
 
     /**
-     * Sends an encoded BookingUse, which older balancers cannot read. The default drops it, so the
-     * worker gets no bookings.
+     * Sends an encoded BookingUse. The default drops it, so the worker gets no bookings.
      *
      * @param message starts at offset 0 and is valid only during the call.
      */

@@ -7,7 +7,7 @@ import io.berth.schemas.protocol.StartSandboxDecoder;
  *
  * @param name the function's name, or {@code NAME:N} for a published version.
  * @param slots the number of concurrent calls that the sandbox accepts.
- * @param startTimeoutNs the balancer's limit for the start; negative below feature level 3.
+ * @param startTimeoutNs the balancer's limit for the start.
  * @param isProvisioned whether the sandbox counts towards provisioned concurrency.
  * @param mismatch how its interpreter or processor differs from the function's, or empty.
  * @param logId the ID of the function or version whose log it writes to. It differs from {@code

@@ -23,14 +23,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Proves to the leader that this worker has the right key, on each new session and before the
  * protocol sends Hello. A worker whose key the nodes lack would attract calls and reject them all.
- * A leader of an older release does not respond, and the Hello then follows anyway. Not thread
- * safe.
+ * If the leader is silent, the Hello follows anyway, because the protocol replaces a dead session
+ * sooner. Not thread safe.
  */
 public final class KeyIntroduction implements ClusterLinkHandler {
     private static final long REPEAT_NS = 250_000_000L;
     private static final long RETRY_REFUSED_NS = 2_000_000_000L;
 
-    /** After this many unanswered proofs, the leader is assumed to run an older release. */
+    /** After this many unanswered proofs, the protocol takes over. */
     private static final int MAX_UNANSWERED = 2;
 
     private static final int MAX_KEYS = 16;

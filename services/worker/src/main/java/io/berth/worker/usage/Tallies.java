@@ -3,7 +3,6 @@ package io.berth.worker.usage;
 import io.berth.control.Trials;
 import io.berth.control.activity.CallStats;
 import io.berth.schemas.payload.RunEnd;
-import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.StartSandboxDecoder;
 import io.berth.wire.Qualifier;
 import io.berth.worker.protocol.CallMeter;
@@ -22,9 +21,6 @@ import java.util.function.Consumer;
 public final class Tallies implements CallMeter {
     /** Leaves 300 ms for a report to reach the store within a second of the call's end. */
     static final long BATCH_NS = TimeUnit.MILLISECONDS.toNanos(700);
-
-    /** Nodes of release 0.2 name only the tenants of functions that run in processes. */
-    private static final String UNKNOWN_TENANT = "(unknown)";
 
     private final Consumer<List<Increment>> consumer;
     private final Map<Key, Counts> open = new HashMap<>();
@@ -48,12 +44,8 @@ public final class Tallies implements CallMeter {
         final String given = command.name();
         final boolean isTrial = command.provisioned() == 1 && Trials.isTrial(given);
         final String name = isTrial ? given.substring(0, given.lastIndexOf(':')) : given;
-        final String code = command.code();
-        String tenant = command.tenant();
-        if (tenant.isEmpty()) {
-            final int slash = command.kind() == SandboxKind.PROCESS ? code.lastIndexOf('/') : -1;
-            tenant = slash > 0 ? code.substring(0, slash) : UNKNOWN_TENANT;
-        }
+        command.skipCode();
+        final String tenant = command.tenant();
         final Counts counts =
                 open.computeIfAbsent(
                         new Key(

@@ -224,8 +224,8 @@ class LoadReportTest {
     }
 
     @Test
-    void shouldReportNothingBelowLevel3() {
-        worker.peers.featureLevel = 2;
+    void shouldReportNothingBelowTheServedLevel() {
+        worker.peers.featureLevel = 4;
         worker.ackAll();
 
         busyRound(250, 0);

@@ -30,7 +30,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Encodes what a balancer and callers say, and hands it to a worker. */
 public final class Peers {
     /** The feature level that acknowledgements name. */
-    int featureLevel = 3;
+    int featureLevel = 5;
 
     private final WorkerProtocol worker;
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();

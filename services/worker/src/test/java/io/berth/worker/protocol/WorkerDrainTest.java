@@ -150,7 +150,7 @@ class WorkerDrainTest {
 
     @Test
     void shouldServeUntilTheSandboxesWithTrafficShouldHaveReplacements() {
-        final WorkerFixture worker = stoppedWithTraffic(4);
+        final WorkerFixture worker = stoppedWithTraffic();
         assertEquals(WorkerEventKind.LEAVING, worker.lastEvent().kind());
         assertEquals(1, worker.lastEvent().sandboxId());
 
@@ -166,26 +166,20 @@ class WorkerDrainTest {
 
     @Test
     void shouldNotWaitForReplacementsOnceTheTrafficHasEnded() {
-        final WorkerFixture worker = stoppedWithTraffic(4);
+        final WorkerFixture worker = stoppedWithTraffic();
 
         worker.after(260);
 
         assertTrue(worker.protocol.isDraining());
     }
 
-    @Test
-    void shouldRequestNoReplacementsFromAnOlderCluster() {
-        assertEquals(WorkerEventKind.DRAINING, stoppedWithTraffic(3).lastEvent().kind());
-    }
-
-    private static WorkerFixture stoppedWithTraffic(final int featureLevel) {
+    private static WorkerFixture stoppedWithTraffic() {
         final WorkerFixture worker = WorkerFixture.registered().sandbox(2).sandbox(1);
         for (int token = 10; token < 12; token++) {
             worker.run(1, token);
             worker.ended(1, token);
         }
         worker.after(1);
-        worker.peers.featureLevel = featureLevel;
         worker.ackAll();
         worker.protocol.drain(worker.nowNs);
         worker.after(1);
@@ -194,7 +188,7 @@ class WorkerDrainTest {
 
     @Test
     void shouldWaitForReplacementsDuringALongerCall() {
-        final WorkerFixture worker = stoppedWithTraffic(4);
+        final WorkerFixture worker = stoppedWithTraffic();
         worker.run(1, 20);
 
         worker.after(400);

@@ -66,7 +66,7 @@ class KeyIntroductionTest {
     }
 
     @Test
-    void shouldGoOnWhereAReleasedLeaderDoesNotAnswer() {
+    void shouldGoOnIfTheLeaderDoesNotAnswer() {
         introduction.poll(250 * MS);
         introduction.poll(500 * MS);
         assertEquals(List.of("keys", "keys", "connected 5 3"), said);

@@ -61,12 +61,4 @@ class TalliesTest {
                                 new CallStats(0, 0, 0, 0, 0, 0, 9, 0, new long[0]))),
                 increments);
     }
-
-    @Test
-    void shouldTakeTheTenantFromTheCodeIfAnOlderNodeNamesNone() {
-        tallies.open(start("f", "")).onStartFailed();
-        tallies.flush();
-
-        assertEquals(new FunctionVersion("old", "f", 0), increments.get(0).of());
-    }
 }
