@@ -1,13 +1,8 @@
 package io.berth.worker;
 
-import io.berth.client.transport.ClusterLink;
-import io.berth.client.warmup.WarmUpSettings;
-import io.berth.config.ResponsePorts;
 import io.berth.tls.TlsSettings;
 import io.berth.transport.WaitingIdleStrategy;
-import io.berth.wire.KeyFile;
 import io.berth.worker.control.ControlTls;
-import io.berth.worker.history.History;
 import io.berth.worker.protocol.HaltReason;
 import io.berth.worker.protocol.WorkerSettings;
 import io.berth.worker.transport.PayloadServer;
@@ -50,40 +45,17 @@ public final class BareWorker implements AutoCloseable {
             final TlsSettings tlsSettings,
             final Consumer<String> log) {
         final WorkerContext context =
-                new WorkerContext(
+                WorkerContext.inCode(
                         settings,
                         WorkerEndpoint.of(settings.endpoint(), null, ingress),
                         ingress,
-                        aeronDir,
-                        null,
-                        KeyFile.of(List.of()),
+                        List.of(),
                         pairFile,
-                        0,
-                        false,
-                        0,
                         PayloadServer.DEFAULT_MAX_PAIRS,
-                        null,
-                        ResponsePorts.EPHEMERAL,
-                        null,
-                        null,
-                        settings.memoryMb(),
-                        null,
-                        null,
-                        WarmUpSettings.OFF,
+                        aeronDir,
                         tlsSettings);
         driver = WorkerDriver.launch(context, log);
-        agent =
-                new WorkerAgent(
-                        context,
-                        driver.invoker(),
-                        driver.aeron(),
-                        driver.errors(),
-                        log,
-                        History.NONE,
-                        driver.cycle()::wake,
-                        null,
-                        null,
-                        ClusterLink::new);
+        agent = new WorkerAgent(context, driver, new WorkerAgent.Parts(), log);
         tls = BerthWorker.tls(context, agent, driver, log);
     }
 

@@ -1,6 +1,5 @@
 package io.berth.worker;
 
-import io.berth.client.transport.ClusterLink;
 import io.berth.client.warmup.CallWarmUp;
 import io.berth.config.ConfigurationException;
 import io.berth.config.OldGeneration;
@@ -24,8 +23,6 @@ import io.berth.tls.TlsSettings;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.DutyCycle;
 import io.berth.transport.EpollLoop;
-import io.berth.transport.SocketWaiter;
-import io.berth.transport.WaitingIdleStrategy;
 import io.berth.wire.KeyWatch;
 import io.berth.wire.NodeProof;
 import io.berth.worker.control.ControlTls;
@@ -43,6 +40,7 @@ import io.berth.worker.logs.FunctionLogs;
 import io.berth.worker.logs.LogsRoute;
 import io.berth.worker.logs.NotesRoute;
 import io.berth.worker.protocol.HaltReason;
+import io.berth.worker.protocol.ServerOffer;
 import io.berth.worker.repeat.AttemptLedger;
 import io.berth.worker.sandbox.HandlerOutput;
 import io.berth.worker.sandbox.JarHandlers;
@@ -157,22 +155,17 @@ public final class BerthWorker {
                 Metering metering = new Metering(platform.usage());
                 Forwarder forwarder = new Forwarder(companion == null ? null : companion.loop());
                 KeyWatch ignored = KeyWatch.start(context.keys(), log)) {
-            final WorkerAgent agent =
-                    new WorkerAgent(
-                            context,
-                            driver.invoker(),
-                            driver.aeron(),
-                            driver.errors(),
-                            log,
-                            history,
-                            driver.cycle()::wake,
-                            logs,
-                            platform.processes(),
-                            ClusterLink::new);
-            agent.loadHandlersFrom(new JarHandlers(context.codeDir(), platform.storedJars()));
-            agent.forwardBy(forwarder);
-            agent.measureBy(meter);
-            agent.countBy(metering.tallies());
+            final WorkerAgent.Parts parts = new WorkerAgent.Parts();
+            parts.history = history;
+            parts.logs = logs;
+            parts.processes = platform.processes();
+            parts.handlers = new JarHandlers(context.codeDir(), platform.storedJars());
+            parts.forwarder = forwarder;
+            parts.offers = List.of(ServerOffer.FORWARDING);
+            parts.meter = meter;
+            parts.tallies = metering.tallies();
+            parts.attempts = new AttemptLedger(System::nanoTime);
+            final WorkerAgent agent = new WorkerAgent(context, driver, parts, log);
             monitor.watch(metering);
             monitor.watch(agent.counters(), meter);
             connect(context, agent, driver.cycle(), platform, log);
@@ -181,7 +174,7 @@ public final class BerthWorker {
             Runtime.getRuntime().addShutdownHook(hook);
             try (ControlTls tls = tls(context, agent, driver, log);
                     WorkerControl control =
-                            control(context, agent, logs, platform, metering, tls, log);
+                            control(context, agent, parts, platform, metering, tls, log);
                     CallWarmUp warmUp =
                             CallWarmUp.start(
                                     context.warmUp(),
@@ -191,8 +184,9 @@ public final class BerthWorker {
                 finishStart(platform, agent, warmUp);
                 exitCode =
                         work(
-                                driver.cycle(),
-                                idleStrategy(context, agent, driver.waiter()),
+                                context.spins()
+                                        ? new BusySpinIdleStrategy()
+                                        : driver.newIdleStrategy(agent::longestWaitNs),
                                 agent,
                                 log,
                                 new ProcessLog(out, process));
@@ -222,7 +216,6 @@ public final class BerthWorker {
         if (companion != null) {
             agent.serve(
                     companion.link(),
-                    cycle,
                     () ->
                             log.accept(
                                     "warning: an in-process function shares its heap with the front end, which"
@@ -284,21 +277,20 @@ public final class BerthWorker {
     private WorkerControl control(
             final WorkerContext context,
             final WorkerAgent agent,
-            final FunctionLogs logs,
+            final WorkerAgent.Parts parts,
             final WorkerPlatform.Running platform,
             final Metering metering,
             final ControlTls tls,
             final ProcessLog log) {
         final Map<String, WorkerRoute> routes = new HashMap<>(platform.routes());
-        final LogsRoute logsRoute = new LogsRoute(logs, context.settings().name());
+        final LogsRoute logsRoute = new LogsRoute(parts.logs, context.settings().name());
         routes.put(LogQuery.PATH, logsRoute);
         routes.put(LogScan.PATH, logsRoute::answerScan);
-        routes.put(LogNote.PATH, new NotesRoute(logs));
+        routes.put(LogNote.PATH, new NotesRoute(parts.logs));
         routes.put(ActivityQuery.PATH, metering::answer);
         routes.put(SelfRestart.PATH, restart::answer);
-        final AttemptLedger attempts = new AttemptLedger(System::nanoTime);
-        agent.protocol().admitBy(attempts);
-        routes.put(AttemptQuery.PATH, attempts::answer);
+
+        routes.put(AttemptQuery.PATH, parts.attempts::answer);
         return new WorkerControl(
                 new InetSocketAddress(
                         context.endpoint().host(),
@@ -332,9 +324,7 @@ public final class BerthWorker {
                                 log));
 
         try {
-            if (driver.links() != null) {
-                agent.serve(driver.links(), tls::certificate, driver.cycle());
-            }
+            agent.acceptLinks(tls::certificate);
         } catch (final IOException problem) {
             tls.close();
             throw WorkerStartException.missingResource(
@@ -367,21 +357,13 @@ public final class BerthWorker {
         }
     }
 
-    private static IdleStrategy idleStrategy(
-            final WorkerContext context, final WorkerAgent agent, final SocketWaiter waiter) {
-        return context.spins()
-                ? new BusySpinIdleStrategy()
-                : new WaitingIdleStrategy(waiter, agent::longestWaitNs, () -> {});
-    }
-
     private static int work(
-            final DutyCycle cycle,
             final IdleStrategy idle,
             final WorkerAgent agent,
             final ProcessLog log,
             final ProcessLog out) {
         try {
-            cycle.run(new WorkerDuty(agent, idle, () -> out.accept("ready")));
+            agent.run(idle, () -> out.accept("ready"));
             agent.onClose();
         } catch (final OutOfMemoryError problem) {
             log.accept(

@@ -1,20 +1,16 @@
 package io.berth.worker;
 
-import io.berth.client.transport.ClientDriver;
-import io.berth.client.transport.ClusterLink;
 import io.berth.client.transport.LinkChoice;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.control.NodeListWatch;
 import io.berth.control.activity.ActivityQuery;
 import io.berth.repeat.AttemptQuery;
 import io.berth.tls.TlsSettings;
-import io.berth.transport.DutyCycle;
 import io.berth.transport.FreePorts;
 import io.berth.wire.KeyFile;
 import io.berth.wire.NodeProof;
 import io.berth.worker.control.ThreadedControl;
 import io.berth.worker.control.WorkerCertificate;
-import io.berth.worker.history.History;
 import io.berth.worker.protocol.HaltReason;
 import io.berth.worker.protocol.ServerOffer;
 import io.berth.worker.protocol.WorkerSettings;
@@ -29,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
@@ -49,10 +44,11 @@ public final class EmbeddedWorker implements AutoCloseable {
     private final CompletableFuture<Void> registered = new CompletableFuture<>();
     private final CompletableFuture<HaltReason> halted = new CompletableFuture<>();
     private final BackgroundThread thread;
-    private final ClientDriver driver;
-    private final DutyCycle cycle;
+    private final WorkerDriver driver;
+    private final WorkerAgent.Parts parts = new WorkerAgent.Parts();
     private final WorkerAgent agent;
     private final Consumer<String> log;
+    private final LocalActivity activity = new LocalActivity();
     private ThreadedControl control;
     private NodeListWatch nodeList;
 
@@ -81,7 +77,7 @@ public final class EmbeddedWorker implements AutoCloseable {
             final KeyFile.Entry key,
             final HandlerSource handlers,
             final Consumer<String> log) {
-        this(onLoopback(ingress, key), LinkChoice.OFF, handlers, log);
+        this(onLoopback(ingress, key), LinkChoice.OFF, null, handlers, log);
         thread.start();
     }
 
@@ -92,22 +88,23 @@ public final class EmbeddedWorker implements AutoCloseable {
             final Server server, final HandlerSource handlers, final Consumer<String> log)
             throws IOException {
         this(
-                WorkerContext.ofAgent(
+                WorkerContext.inCode(
                         server.settings,
                         server.endpoint,
                         server.ingress,
-                        KeyFile.of(List.of()),
+                        List.of(),
                         server.pairFile,
-                        PayloadServer.DEFAULT_MAX_PAIRS),
+                        PayloadServer.DEFAULT_MAX_PAIRS,
+                        null,
+                        TlsSettings.OFF),
                 LinkChoice.of(server.ingress),
+                server,
                 handlers,
                 log);
         try {
-            agent.offer(server.offers);
+
             control = openControl(server);
-            if (driver.links() != null) {
-                agent.serve(driver.links(), control::certificate, cycle);
-            }
+            agent.acceptLinks(control::certificate);
             nodeList = NodeListWatch.start(server.ingress, null, log);
         } catch (final IOException | RuntimeException problem) {
             CloseHelper.quietCloseAll(control, agent::onClose, driver);
@@ -116,9 +113,13 @@ public final class EmbeddedWorker implements AutoCloseable {
         thread.start();
     }
 
+    /**
+     * @param server null for a worker without a control port.
+     */
     private EmbeddedWorker(
             final WorkerContext context,
             final LinkChoice links,
+            final Server server,
             final HandlerSource handlers,
             final Consumer<String> log) {
         this.log = log;
@@ -127,53 +128,42 @@ public final class EmbeddedWorker implements AutoCloseable {
                         "berth-worker",
                         TimeUnit.NANOSECONDS.toMillis(context.settings().drainNs()) + STOP_MS,
                         this::run);
-        driver =
-                ClientDriver.launchOnOneThread(
-                        context.ingressEndpoints(), links, error -> log.accept("error: " + error));
-        cycle = driver.newDutyCycle();
+        parts.handlers = handlers;
+        if (server != null) {
+            parts.offers = server.offers;
+            parts.attempts = new AttemptLedger(System::nanoTime);
+            parts.tallies = activity.tallies();
+        }
+        driver = WorkerDriver.embedded(context, links, log);
         try {
-            agent =
-                    new WorkerAgent(
-                            context,
-                            driver.aeron().context().driverAgentInvoker(),
-                            driver.aeron(),
-                            new AtomicLong(),
-                            log,
-                            History.NONE,
-                            cycle::wake,
-                            null,
-                            null,
-                            ClusterLink::new);
+            agent = new WorkerAgent(context, driver, parts, log);
         } catch (final RuntimeException problem) {
             driver.close();
             throw problem;
         }
-        agent.loadHandlersFrom(handlers);
     }
 
     private static WorkerContext onLoopback(final String ingress, final KeyFile.Entry key) {
-        final int port = new FreePorts().nextPair();
-        final WorkerEndpoint endpoint = new WorkerEndpoint(HOST + ':' + port, HOST, port, HOST);
-        return WorkerContext.ofAgent(
-                WorkerSettings.defaults(key.workerName(), endpoint.told(), 0, MEMORY_MB, SANDBOXES)
+        final String endpoint = HOST + ':' + new FreePorts().nextPair();
+        return WorkerContext.withKey(
+                WorkerSettings.defaults(key.workerName(), endpoint, 0, MEMORY_MB, SANDBOXES)
                         .with(s -> s.drainNs = DRAIN_NS),
-                endpoint,
                 ingress,
-                KeyFile.of(List.of(key)),
+                key,
                 PayloadServer.DEFAULT_MAX_PAIRS);
     }
 
     /** The nodes ask every worker about an SDK's retry, and about the figures of functions. */
     private ThreadedControl openControl(final Server server) throws IOException {
-        final AttemptLedger attempts = new AttemptLedger(System::nanoTime);
-        final LocalActivity activity = new LocalActivity();
-        agent.protocol().admitBy(attempts);
-        agent.countBy(activity.tallies());
         return new ThreadedControl(
                 new InetSocketAddress(
                         server.endpoint.host(), server.endpoint.port() + NodeProof.PORT_OFFSET),
                 agent.verifier()::key,
-                Map.of(AttemptQuery.PATH, attempts::answer, ActivityQuery.PATH, activity::answer),
+                Map.of(
+                        AttemptQuery.PATH,
+                        parts.attempts::answer,
+                        ActivityQuery.PATH,
+                        activity::answer),
                 server.tls,
                 server.tls == TlsSettings.Mode.OFF
                         ? null
@@ -214,11 +204,8 @@ public final class EmbeddedWorker implements AutoCloseable {
 
     private void work() {
         try {
-            cycle.run(
-                    new WorkerDuty(
-                            agent,
-                            driver.newPeersStrategy(agent::longestWaitNs),
-                            () -> registered.complete(null)));
+            agent.run(
+                    driver.newIdleStrategy(agent::longestWaitNs), () -> registered.complete(null));
             agent.onClose();
             log.accept("the worker has stopped: " + agent.haltReason().text());
         } finally {

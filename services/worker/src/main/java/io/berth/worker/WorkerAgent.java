@@ -20,6 +20,7 @@ import io.berth.worker.protocol.SandboxListener;
 import io.berth.worker.protocol.ServerOffer;
 import io.berth.worker.protocol.WorkerObserver;
 import io.berth.worker.protocol.WorkerProtocol;
+import io.berth.worker.repeat.AttemptLedger;
 import io.berth.worker.sandbox.ActiveSandbox;
 import io.berth.worker.sandbox.HandlerSource;
 import io.berth.worker.sandbox.SandboxHost;
@@ -33,23 +34,22 @@ import io.berth.worker.usage.Tallies;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * The worker's main loop, run by whichever thread holds its duty cycle. It drives the media driver,
- * the Aeron client, the balancer session, payloads, sandboxes and the protocol. Only {@link
- * #requestDrain} and {@link #relabel} may be called from another thread.
+ * the Aeron client, the balancer session, payloads, sandboxes and the protocol. Another thread may
+ * call only the methods that are marked as thread safe.
  */
-public final class WorkerAgent implements Agent {
+final class WorkerAgent {
     private static final long PUBLISH_INTERVAL_NS = 100_000_000L;
 
     /** The interval for publishing counters while the worker is idle. */
@@ -66,77 +66,73 @@ public final class WorkerAgent implements Agent {
     private static final long HASTY_ATTEMPT_NS = 1_000_000_000L;
 
     private final NanoClock clock = SystemNanoClock.INSTANCE;
-    private final AgentInvoker driver;
+    private final AgentInvoker invoker;
     private final Aeron aeron;
-    private final AtomicLong errors;
+    private final DutyCycle cycle;
+    private final PeerLinks links;
     private final String name;
     private final WorkerTransport transport;
     private final WorkerProtocol protocol;
     private final SandboxHost sandboxes;
-    private final Runnable waker;
     private final BalancerSession link;
     private final KeyVerifier verifier;
     private final KeyIntroduction introduction;
     private final PayloadServer payloads;
     private final WorkerCounters counters;
+    private final LoadMeter meter;
+    private final Tallies tallies;
+    private final SandboxListener sandboxListener;
     private final Predicate<StartProblem> teller = this::tell;
     private final AtomicReference<List<String>> newLabels = new AtomicReference<>();
 
     private Supplier<IssuedCertificate> certificate;
-    private LoadMeter meter;
-    private Tallies tallies;
-    private SandboxListener sandboxListener;
     private volatile boolean drainRequested;
+    private volatile boolean isAbandoned;
     private HaltReason haltReason;
     private boolean hasNews;
     private long publishedNs;
 
-    /** Creates an agent without history, function logs or process sandboxes. */
-    public WorkerAgent(
-            final WorkerContext context,
-            final AgentInvoker driver,
-            final Aeron aeron,
-            final AtomicLong errors,
-            final Consumer<String> log) {
-        this(
-                context,
-                driver,
-                aeron,
-                errors,
-                log,
-                History.NONE,
-                () -> {},
-                null,
-                null,
-                ClusterLink::new);
+    /** What the kinds of workers differ in. The creator closes these parts. */
+    static final class Parts {
+        History history = History.NONE;
+        BalancerSession.Factory session = ClusterLink::new;
+
+        /** What the worker offers as a server. */
+        List<ServerOffer> offers = List.of();
+
+        /** Null for the jars of this host. */
+        HandlerSource handlers;
+
+        /** Null if functions print to the worker's output. */
+        FunctionLogs logs;
+
+        // The worker does without each of these that is null.
+        ActiveSandbox.Starter processes;
+        ActiveSandbox.Starter forwarder;
+        LoadMeter meter;
+        Tallies tallies;
+        AttemptLedger attempts;
     }
 
     /**
-     * @param driver the invoker of the embedded media driver.
-     * @param aeron a client that uses an invoker.
-     * @param errors incremented by the error handler of the driver and the client.
+     * Assembles a worker of any kind.
+     *
      * @param log receives log lines from any thread.
-     * @param history records this worker's actions; the caller closes it.
-     * @param waker wakes the worker's thread; called from any thread.
-     * @param functionLogs receives function output, or null to use the worker's output.
-     * @param processes starts function processes, or null if this worker runs none.
      */
-    public WorkerAgent(
+    WorkerAgent(
             final WorkerContext context,
-            final AgentInvoker driver,
-            final Aeron aeron,
-            final AtomicLong errors,
-            final Consumer<String> log,
-            final History history,
-            final Runnable waker,
-            final FunctionLogs functionLogs,
-            final ActiveSandbox.Starter processes,
-            final BalancerSession.Factory links) {
-        this.driver = driver;
-        this.aeron = aeron;
-        this.errors = errors;
-        this.waker = waker;
-        sandboxes = new SandboxHost(clock, context.codeDir(), log, waker, functionLogs, processes);
+            final WorkerDriver driver,
+            final Parts parts,
+            final Consumer<String> log) {
+        aeron = driver.aeron();
+        invoker = aeron.context().driverAgentInvoker();
+        cycle = driver.cycle();
+        links = driver.links();
+        meter = parts.meter;
+        tallies = parts.tallies;
+        sandboxes =
+                new SandboxHost(
+                        clock, context.codeDir(), log, cycle::wake, parts.logs, parts.processes);
         final RepeatsLeftOut balancerLog = new RepeatsLeftOut(log);
         name = context.settings().name();
         transport = new WorkerTransport(clock, reason -> haltReason = reason, balancerLog::accept);
@@ -150,9 +146,9 @@ public final class WorkerAgent implements Agent {
                         sandboxes,
                         verifier,
                         random::nextLong,
-                        history == History.NONE
+                        parts.history == History.NONE
                                 ? WorkerObserver.NONE
-                                : new WorkerRecorder(history, context.settings().name()));
+                                : new WorkerRecorder(parts.history, name));
         payloads =
                 new PayloadServer(
                         aeron, protocol, clock, context.endpoint().bound(), context.maxCallers());
@@ -165,7 +161,7 @@ public final class WorkerAgent implements Agent {
                         login::identity,
                         verifier);
         link =
-                links.open(
+                parts.session.open(
                         new ClusterLinkContext()
                                 .aeron(aeron)
                                 .ingressEndpoints(context.ingressEndpoints())
@@ -177,67 +173,96 @@ public final class WorkerAgent implements Agent {
                         introduction);
         transport.connect(link, payloads);
         introduction.connect(link, () -> link.reconnect(clock.nanoTime()));
-        counters = new WorkerCounters(aeron, protocol, payloads, link, errors::get);
-        sandboxListener = protocol;
+        counters = new WorkerCounters(aeron, protocol, payloads, link, driver::errors);
+        sandboxListener = meter == null ? protocol : meter.observing(protocol);
+        connect(parts);
     }
 
-    /** Enables load measurement. Must be called before the first {@link #doWork}. */
-    void measureBy(final LoadMeter newMeter) {
-        meter = newMeter;
-        sandboxListener = meter.observing(protocol);
+    private void connect(final Parts parts) {
+        protocol.offer(parts.offers);
+        sandboxes.forwardBy(parts.forwarder);
         sandboxes.measureBy(meter);
+        if (parts.handlers != null) {
+            sandboxes.loadHandlersFrom(parts.handlers);
+        }
+        if (tallies != null) {
+            protocol.meterBy(tallies);
+        }
+        if (parts.attempts != null) {
+            protocol.admitBy(parts.attempts);
+        }
     }
 
     /**
      * Serves the clients in this process. {@code onHandler} runs at the first in-process function.
      */
-    void serve(final LocalWorker clients, final DutyCycle cycle, final Runnable onHandler) {
+    void serve(final LocalWorker clients, final Runnable onHandler) {
         transport.rest = cycle.newRest();
         payloads.serve(clients);
         sandboxes.onFirstHandler(onHandler);
     }
 
     /**
-     * Accepts callers' links. The worker opens its session only once it has a certificate, because
-     * nobody could reach its sandboxes before. Must be called before the first {@link #doWork}.
+     * Accepts callers' links, if they are on. The worker opens its session only once it has a
+     * certificate, because nobody could reach its sandboxes before. Must be called before the first
+     * {@link #doWork}.
      */
-    public void serve(
-            final PeerLinks peerLinks, final Supplier<IssuedCertificate> own, final DutyCycle cycle)
-            throws IOException {
-        payloads.serve(peerLinks.payloads(), own);
-        certificate = own;
-        transport.rest = cycle.newRest();
+    void acceptLinks(final Supplier<IssuedCertificate> own) throws IOException {
+        if (links != null) {
+            payloads.serve(links.payloads(), own);
+            certificate = own;
+            transport.rest = cycle.newRest();
+        }
     }
 
     /**
-     * Sets where in-process functions come from. Must be called before the first {@link #doWork}.
+     * Runs the duty cycle until the worker halts.
+     *
+     * @param onReady runs once, when the worker is registered for the first time.
      */
-    void loadHandlersFrom(final HandlerSource source) {
-        sandboxes.loadHandlersFrom(source);
+    void run(final IdleStrategy idle, final Runnable onReady) {
+        cycle.run(new Duty(idle, onReady));
     }
 
-    /** Sets what the worker offers as a server. Must be called before the first {@link #doWork}. */
-    void offer(final List<ServerOffer> offers) {
-        protocol.offer(offers);
-    }
+    private final class Duty implements DutyCycle.Duty {
+        private final IdleStrategy idle;
+        private final Runnable onReady;
+        private boolean isReady;
 
-    /**
-     * Offers to forward calls to attached servers. Must be called before the first {@link #doWork}.
-     */
-    void forwardBy(final ActiveSandbox.Starter forwarder) {
-        sandboxes.forwardBy(forwarder);
-        offer(List.of(ServerOffer.FORWARDING));
-    }
+        Duty(final IdleStrategy idle, final Runnable onReady) {
+            this.idle = idle;
+            this.onReady = onReady;
+        }
 
-    /** Enables metering. Must be called before the first {@link #doWork}. */
-    void countBy(final Tallies newTallies) {
-        tallies = newTallies;
-        protocol.meterBy(tallies);
+        @Override
+        public int doWork() {
+            final int work = WorkerAgent.this.doWork();
+            if (!isReady && isRegistered()) {
+                isReady = true;
+                onReady.run();
+            }
+            return work;
+        }
+
+        @Override
+        public void idle(final int work) {
+            idle.idle(work);
+        }
+
+        @Override
+        public long longestWaitNs() {
+            return WorkerAgent.this.longestWaitNs();
+        }
+
+        @Override
+        public boolean isOver() {
+            return haltReason != null || isAbandoned;
+        }
     }
 
     /** Runs the media driver and reads its streams. Returns the work count. */
     private int pollAeron() {
-        final int driven = driver.invoke();
+        final int driven = invoker.invoke();
         final long nowNs = clock.nanoTime();
         int work =
                 lacksCertificate()
@@ -260,8 +285,7 @@ public final class WorkerAgent implements Agent {
         return certificate != null && certificate.get() == null;
     }
 
-    @Override
-    public int doWork() {
+    int doWork() {
         final boolean rests = transport.rest.mayContinue(clock.nanoTime()) && link.isSettled();
         final int work = (rests ? 0 : pollAeron()) + payloads.pollLocal();
         hasNews |= payloads.pollLinks() > 0;
@@ -294,7 +318,7 @@ public final class WorkerAgent implements Agent {
     }
 
     /** Returns how long the worker's thread may wait while idle. Worker thread only. */
-    public long longestWaitNs() {
+    long longestWaitNs() {
         if (!link.isSettled() && !lacksCertificate()
                 || introduction.isUnderWay()
                 || drainRequested) {
@@ -314,13 +338,7 @@ public final class WorkerAgent implements Agent {
                 StartProblemText.of(name, problem.text()));
     }
 
-    @Override
-    public String roleName() {
-        return "berth-worker";
-    }
-
-    @Override
-    public void onClose() {
+    void onClose() {
         counters.publish(clock.nanoTime());
         link.close();
         payloads.close();
@@ -336,13 +354,19 @@ public final class WorkerAgent implements Agent {
     /** Makes the worker report other labels. Thread safe. */
     void relabel(final List<String> labelsWithRuntimes) {
         newLabels.set(labelsWithRuntimes);
-        waker.run();
+        cycle.wake();
     }
 
     /** Starts a graceful stop. Thread safe. */
-    public void requestDrain() {
+    void requestDrain() {
         drainRequested = true;
-        waker.run();
+        cycle.wake();
+    }
+
+    /** Ends {@link #run} without a drain. Thread safe. */
+    void abandon() {
+        isAbandoned = true;
+        cycle.wake();
     }
 
     /** See {@link SandboxHost#stopAll}. Worker thread only. */
@@ -361,12 +385,12 @@ public final class WorkerAgent implements Agent {
     }
 
     /** Returns why the worker has halted, or null while it runs. Worker thread only. */
-    public HaltReason haltReason() {
+    HaltReason haltReason() {
         return haltReason;
     }
 
     /** Returns how many session requests were sent to a node. Agent thread only. */
-    public long logins() {
+    long logins() {
         return link.logins();
     }
 

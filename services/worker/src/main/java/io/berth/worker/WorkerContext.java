@@ -229,7 +229,7 @@ public record WorkerContext(
                 });
     }
 
-    /** Clamps a value above the cluster's limit, since earlier versions accepted such values. */
+    /** A value above the cluster's limit only causes a warning. */
     private static int maxSandboxes(final ProcessProperties properties) {
         final String key = "berth.worker.max.sandboxes";
         final int given = properties.number(key, 1_000, 1, 100_000);
@@ -324,31 +324,40 @@ public record WorkerContext(
         return base.resolve("berth-worker-" + name.replace('/', '_'));
     }
 
-    /** Returns only what a {@link WorkerAgent} with shared keys needs. */
-    static WorkerContext ofAgent(
+    /** Returns the configuration of a worker with a shared key, which has no settings file. */
+    static WorkerContext withKey(
             final WorkerSettings settings,
-            final WorkerEndpoint endpoint,
             final String ingress,
-            final KeyFile keys,
+            final KeyFile.Entry key,
             final int maxCallers) {
-        return ofAgent(settings, endpoint, ingress, keys, null, maxCallers);
+        return inCode(
+                settings,
+                WorkerEndpoint.of(settings.endpoint(), null, ingress),
+                ingress,
+                List.of(key),
+                null,
+                maxCallers,
+                null,
+                TlsSettings.OFF);
     }
 
-    /** Returns only what a {@link WorkerAgent} needs. */
-    static WorkerContext ofAgent(
+    /** Returns only what a {@link WorkerAgent} and its driver need. */
+    static WorkerContext inCode(
             final WorkerSettings settings,
             final WorkerEndpoint endpoint,
             final String ingress,
-            final KeyFile keys,
+            final List<KeyFile.Entry> keys,
             final Path pairFile,
-            final int maxCallers) {
+            final int maxCallers,
+            final Path aeronDir,
+            final TlsSettings tls) {
         return new WorkerContext(
                 settings,
                 endpoint,
                 ingress,
+                aeronDir,
                 null,
-                null,
-                keys,
+                KeyFile.of(keys),
                 pairFile,
                 0,
                 false,
@@ -362,6 +371,6 @@ public record WorkerContext(
                 null,
                 null,
                 WarmUpSettings.OFF,
-                TlsSettings.OFF);
+                tls);
     }
 }

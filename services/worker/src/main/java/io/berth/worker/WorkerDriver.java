@@ -3,6 +3,7 @@ package io.berth.worker;
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.berth.client.transport.ClientDriver;
 import io.berth.client.transport.LinkChoice;
 import io.berth.client.transport.PayloadChannels;
 import io.berth.client.transport.PeerLinks;
@@ -12,6 +13,7 @@ import io.berth.transport.DriverSetup;
 import io.berth.transport.DutyCycle;
 import io.berth.transport.LinkedDriver;
 import io.berth.transport.SocketWaiter;
+import io.berth.transport.WaitingIdleStrategy;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,9 +22,10 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
-import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.IdleStrategy;
 
 /** The embedded media driver and its Aeron client, both run by the worker's thread. */
 final class WorkerDriver implements AutoCloseable {
@@ -33,14 +36,26 @@ final class WorkerDriver implements AutoCloseable {
     private static final long FIRST_STREAMS_LENGTH = 6 * (128 << 10) + 6 * PAYLOAD_TERM_LENGTH;
 
     private final AtomicLong errors = new AtomicLong();
-    private final SocketWaiter waiter;
     private final DutyCycle cycle;
-    private final DriverDirectory directory;
-
     private final Aeron aeron;
     private final PeerLinks links;
 
+    // A driver has either the first of these, or the other two.
+    private final ClientDriver embedded;
+    private final SocketWaiter waiter;
+    private final DriverDirectory directory;
+
+    private WorkerDriver(final ClientDriver embedded) {
+        this.embedded = embedded;
+        waiter = null;
+        directory = null;
+        cycle = embedded.newDutyCycle();
+        aeron = embedded.aeron();
+        links = embedded.links();
+    }
+
     private WorkerDriver(final WorkerContext context, final Consumer<String> log) {
+        embedded = null;
         requireFreePorts(context);
         directory = take(context.aeronDir());
         requireSpace(context);
@@ -82,13 +97,24 @@ final class WorkerDriver implements AutoCloseable {
         }
     }
 
+    /** Launches a driver in the configured directory. */
     static WorkerDriver launch(final WorkerContext context, final Consumer<String> log) {
         return new WorkerDriver(context, log);
     }
 
-    /** Returns what runs the driver and its links. */
-    AgentInvoker invoker() {
-        return aeron.context().driverAgentInvoker();
+    /** Launches a client's driver in a temporary directory, for a worker in another program. */
+    static WorkerDriver embedded(
+            final WorkerContext context, final LinkChoice links, final Consumer<String> log) {
+        return new WorkerDriver(
+                ClientDriver.launchOnOneThread(
+                        context.ingressEndpoints(), links, error -> log.accept("error: " + error)));
+    }
+
+    /** Returns a strategy that waits for the sockets, at most for the supplied time. */
+    IdleStrategy newIdleStrategy(final LongSupplier longestNs) {
+        return embedded != null
+                ? embedded.newPeersStrategy(longestNs)
+                : new WaitingIdleStrategy(waiter, longestNs, () -> {});
     }
 
     /** Returns null if links are off. */
@@ -96,7 +122,9 @@ final class WorkerDriver implements AutoCloseable {
         return links;
     }
 
-    /** Returns the waiter on which the driver's thread blocks while idle. */
+    /**
+     * Returns the waiter on which the driver's thread blocks while idle, or null if it is embedded.
+     */
     SocketWaiter waiter() {
         return waiter;
     }
@@ -109,13 +137,13 @@ final class WorkerDriver implements AutoCloseable {
         return aeron;
     }
 
-    AtomicLong errors() {
-        return errors;
+    long errors() {
+        return errors.get();
     }
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(aeron, directory, waiter);
+        CloseHelper.quietCloseAll(embedded == null ? aeron : embedded, directory, waiter);
     }
 
     private MediaDriver.Context driverContext(

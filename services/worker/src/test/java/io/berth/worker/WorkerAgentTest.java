@@ -21,8 +21,7 @@ class WorkerAgentTest {
         final WorkerContext context = context();
         try (WorkerDriver driver = WorkerDriver.launch(context, line -> {})) {
             final WorkerAgent agent =
-                    new WorkerAgent(
-                            context, driver.invoker(), driver.aeron(), driver.errors(), line -> {});
+                    new WorkerAgent(context, driver, new WorkerAgent.Parts(), line -> {});
             for (int i = 0; i < 100; i++) {
                 agent.doWork();
             }

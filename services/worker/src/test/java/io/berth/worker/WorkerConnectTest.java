@@ -75,7 +75,7 @@ class WorkerConnectTest {
                     aeron.addSubscription(
                             "aeron:udp?endpoint=127.0.0.1:" + ports[node], INGRESS_STREAM));
         }
-        agent = new WorkerAgent(context, driver.invoker(), aeron, driver.errors(), line -> {});
+        agent = new WorkerAgent(context, driver, new WorkerAgent.Parts(), line -> {});
     }
 
     @AfterEach

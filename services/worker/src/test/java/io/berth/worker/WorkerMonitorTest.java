@@ -58,8 +58,7 @@ class WorkerMonitorTest implements ProcessHost {
                                 IllegalStateException::new);
                 LoadMeter meter = LoadMeter.start(context.load(), this, () -> {}, line -> {})) {
             final WorkerAgent agent =
-                    new WorkerAgent(
-                            context, driver.invoker(), driver.aeron(), driver.errors(), line -> {});
+                    new WorkerAgent(context, driver, new WorkerAgent.Parts(), line -> {});
             monitor.watch(agent.counters(), meter);
             Eventually.await(
                     Duration.ofSeconds(30),
