@@ -3,6 +3,7 @@ package io.berth.server;
 import io.berth.wire.NameText;
 import io.berth.wire.ServerLimits;
 import io.berth.worker.function.FunctionHandler;
+import io.berth.worker.function.InvocationContext;
 import io.berth.worker.protocol.ServerOffer;
 import io.berth.worker.sandbox.HandlerSource;
 import java.util.Map;
@@ -84,5 +85,36 @@ final class ServedFunction implements HandlerSource.Code {
     @Override
     public void close() {
         // The class loader belongs to the program.
+    }
+
+    /** Logs a handler's exceptions, because a caller receives no stack trace. */
+    private record LoggingHandler(String function, FunctionHandler handler)
+            implements FunctionHandler {
+        @Override
+        public void init(final String functionName, final Map<String, String> environment)
+                throws Exception {
+            handler.init(functionName, environment);
+        }
+
+        @Override
+        public byte[] handle(final byte[] payload, final InvocationContext context)
+                throws Exception {
+            try {
+                return handler.handle(payload, context);
+            } catch (final InterruptedException timedOutOrCancelled) {
+                throw timedOutOrCancelled;
+            } catch (final Exception | Error problem) {
+                ServerLog.LOGGER.log(
+                        System.Logger.Level.WARNING,
+                        "a call of " + function + " has failed",
+                        problem);
+                throw problem;
+            }
+        }
+
+        @Override
+        public void close() throws Exception {
+            handler.close();
+        }
     }
 }

@@ -102,7 +102,6 @@ public final class EmbeddedWorker implements AutoCloseable {
                 handlers,
                 log);
         try {
-
             control = openControl(server);
             agent.acceptLinks(control::certificate);
             nodeList = NodeListWatch.start(server.ingress, null, log);

@@ -5,7 +5,10 @@ import io.berth.code.RuntimeLabels;
 import io.berth.config.ProcessProperties;
 import io.berth.isolation.GuestImage;
 import io.berth.isolation.IsolationSettings;
+import io.berth.isolation.LauncherKind;
+import io.berth.isolation.MicroVmGuest;
 import io.berth.wire.LabelText;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -62,7 +65,7 @@ public record RuntimeSettings(
     public static RuntimeSettings read(final ProcessProperties properties) {
         final Map<FunctionRuntime, Offer> offers = new EnumMap<>(FunctionRuntime.class);
         final Set<FunctionRuntime> searched = EnumSet.noneOf(FunctionRuntime.class);
-        final Predicate<Path> canRun = GuestPrograms.of(IsolationSettings.of(properties));
+        final Predicate<Path> canRun = guestPrograms(IsolationSettings.of(properties));
         for (final Map.Entry<FunctionRuntime, String> key :
                 List.of(
                         Map.entry(FunctionRuntime.PYTHON, "berth.worker.runtime.python"),
@@ -210,5 +213,26 @@ public record RuntimeSettings(
             }
         }
         return all;
+    }
+
+    /** Selects the host's interpreters that a sandbox can run. A micro-VM has its own /usr. */
+    private static Predicate<Path> guestPrograms(final IsolationSettings isolation) {
+        if (isolation.kind() != LauncherKind.MICROVM) {
+            return program -> true;
+        }
+        try {
+            final MicroVmGuest guest = MicroVmGuest.in(isolation.microVm().guest());
+            return program -> canRun(guest, program);
+        } catch (final IOException notBuilt) {
+            return program -> true; // The test sandbox reports the missing guest.
+        }
+    }
+
+    private static boolean canRun(final MicroVmGuest guest, final Path program) {
+        try {
+            return guest.canRun(program.toRealPath());
+        } catch (final IOException removed) {
+            return false;
+        }
     }
 }

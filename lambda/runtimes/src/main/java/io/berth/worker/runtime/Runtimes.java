@@ -7,6 +7,7 @@ import io.berth.isolation.GuestSpec;
 import io.berth.isolation.Launcher;
 import io.berth.packaging.CodeCache;
 import io.berth.packaging.OtherRuntime;
+import io.berth.packaging.RuntimeChoice;
 import io.berth.worker.sandbox.SandboxSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -148,7 +149,7 @@ public final class Runtimes {
                         + (runtime.versionIn(asked).equals(interpreter.version())
                                 ? asked
                                 : runtime.nameOf(interpreter.version())));
-        final List<String> command = new ArrayList<>(ExecWrapper.of(site));
+        final List<String> command = new ArrayList<>(execWrapper(site));
         command.addAll(ManagedRuntime.of(runtime).command(site, interpreter));
         return command;
     }
@@ -225,5 +226,25 @@ public final class Runtimes {
             installed.put(name, new Installed(interpreter, directory));
         }
         return installed.get(name);
+    }
+
+    /**
+     * Returns the wrapper as the start of a command, or an empty list if the function names none.
+     */
+    private static List<String> execWrapper(final SandboxDraft site)
+            throws IOException, NoEntryPoint {
+        final String named = site.given(RuntimeChoice.WRAPPER).strip();
+        if (named.isEmpty()) {
+            return List.of();
+        }
+        final Path file = site.locate(named);
+        final String fault =
+                file == null || !Files.isRegularFile(file)
+                        ? "does not exist: add it to the code or a layer, or unset the variable"
+                        : Executables.faultOf(file);
+        if (fault != null) {
+            throw new NoEntryPoint(RuntimeChoice.WRAPPER + " names " + named + ", which " + fault);
+        }
+        return List.of(site.seen(file));
     }
 }

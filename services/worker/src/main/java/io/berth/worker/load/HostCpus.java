@@ -1,8 +1,16 @@
 package io.berth.worker.load;
 
+import com.sun.management.OperatingSystemMXBean;
+import io.berth.kernel.CgroupMounts;
+import io.berth.kernel.KernelFiles;
 import io.berth.kernel.LauncherCpu;
+import io.berth.kernel.ProcFiles;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Computes how many cores a worker has, and how much of them other programs leave free. */
@@ -88,5 +96,173 @@ final class HostCpus {
 
     private static int millicores(final double cores) {
         return (int) Math.round(Math.max(0, cores) * 1_000);
+    }
+
+    /** Reads CPU usage from the JVM, on a host without /proc. */
+    private static final class JvmCpuUse implements CpuUse.Source {
+        private long ownNs;
+
+        @Override
+        public CpuUse take(final long elapsedNs) {
+            final int cpus = Runtime.getRuntime().availableProcessors();
+            if (!(ManagementFactory.getOperatingSystemMXBean()
+                    instanceof OperatingSystemMXBean os)) {
+                return new CpuUse(cpus, Double.NaN, 0, 0);
+            }
+            final long beforeNs = ownNs;
+            ownNs = os.getProcessCpuTime();
+            // The load covers the time since the previous call, and is negative if unknown.
+            final double load = os.getCpuLoad();
+            return beforeNs <= 0
+                    ? new CpuUse(cpus, Double.NaN, 0, 0)
+                    : new CpuUse(
+                            cpus,
+                            load >= 0 ? load * cpus : Double.NaN,
+                            0,
+                            (double) Math.max(0, ownNs - beforeNs) / elapsedNs);
+        }
+    }
+
+    /** Reads the use of CPUs from Linux's /proc. */
+    private static final class ProcCpuUse implements CpuUse.Source {
+        private static final int MAX_CPUS = 1 << 16;
+
+        // The columns of a "cpu" line in /proc/stat. USER to STEAL add up to the total time.
+        private static final int NUMBER = 0;
+        private static final int USER = 1;
+        private static final int NICE = 2;
+        private static final int IDLE = 4;
+        private static final int IOWAIT = 5;
+        private static final int STEAL = 8;
+
+        private final Path proc;
+        private Map<Long, long[]> ticksByCpu = Map.of();
+        private long ownNs;
+
+        ProcCpuUse(final Path proc) {
+            this.proc = proc;
+        }
+
+        @Override
+        public CpuUse take(final long elapsedNs) {
+            final BitSet mask = parseList(ProcFiles.affinity(proc));
+            final Map<Long, long[]> before = ticksByCpu;
+            ticksByCpu = readTicks();
+            final ProcFiles.Stat self = ProcFiles.stat(proc.resolve("self"));
+            final long ownGrownNs = ownNs == 0 ? 0 : Math.max(0, self.ownNs() - ownNs);
+            ownNs = self.ownNs();
+
+            int cpus = 0;
+            boolean isComplete = true;
+            final long[] grown = new long[STEAL + 1];
+            for (final long[] ticks : ticksByCpu.values()) {
+                if (mask.get((int) ticks[NUMBER])) {
+                    cpus++;
+                    isComplete &= before.containsKey(ticks[NUMBER]);
+                    final long[] earlier = before.getOrDefault(ticks[NUMBER], ticks);
+                    for (int column = USER; column <= STEAL; column++) {
+                        grown[column] += ticks[column] - earlier[column];
+                    }
+                }
+            }
+            long allTicks = 0;
+            for (final long ticks : grown) {
+                allTicks += ticks;
+            }
+            final double coresPerTick = (double) ProcFiles.TICK_NS / elapsedNs;
+            // Some container runtimes show counters that never move.
+            final boolean isKnown = isComplete && allTicks * coresPerTick > cpus / 2.0;
+            return new CpuUse(
+                    cpus > 0 ? cpus : Runtime.getRuntime().availableProcessors(),
+                    // A tickless kernel measures idle time, and only samples the other columns.
+                    isKnown ? cpus - (grown[IDLE] + grown[IOWAIT]) * coresPerTick : Double.NaN,
+                    self.nice() > 0 ? 0 : grown[NICE] * coresPerTick,
+                    (double) ownGrownNs / elapsedNs);
+        }
+
+        /** Returns the tick counters of each online CPU, by CPU number. */
+        private Map<Long, long[]> readTicks() {
+            final Map<Long, long[]> found = new HashMap<>();
+            final String text = KernelFiles.read(proc.resolve("stat")) + "\n";
+            int at = text.indexOf('\n') + 1;
+            while (text.startsWith("cpu", at)) {
+                final int end = text.indexOf('\n', at);
+                final long[] ticks = ProcFiles.numbers(text.substring(at + 3, end), STEAL + 1);
+                if (ticks[NUMBER] >= 0 && ticks[NUMBER] < MAX_CPUS) {
+                    found.put(ticks[NUMBER], ticks);
+                }
+                at = end + 1;
+            }
+            return found;
+        }
+
+        /**
+         * Parses a list such as {@code 0-3,8}. The result is empty if the text is not such a list.
+         */
+        private static BitSet parseList(final String list) {
+            final BitSet cpus = new BitSet();
+            try {
+                for (final String range : list.split(",")) {
+                    final int dash = range.indexOf('-');
+                    final int last = Integer.parseInt(range.substring(dash + 1));
+                    final int first = dash < 0 ? last : Integer.parseInt(range.substring(0, dash));
+                    cpus.set(first, Math.min(last, MAX_CPUS) + 1);
+                }
+            } catch (final NumberFormatException | IndexOutOfBoundsException odd) {
+                cpus.clear();
+            }
+            return cpus;
+        }
+    }
+
+    /** Reads the CPU quota of this process's cgroup, of version 1 or 2. */
+    private static final class CpuQuota {
+        private final CgroupMounts host;
+        private String membership = "";
+        private CgroupMounts.Place place;
+
+        /**
+         * @param proc the mount point of the proc file system.
+         */
+        CpuQuota(final Path proc) {
+            host = new CgroupMounts(proc);
+        }
+
+        /** Returns the smallest quota of the cgroup and its ancestors in cores, or infinity. */
+        double cores() {
+            final String now = KernelFiles.read(host.proc().resolve("self/cgroup"));
+            if (!now.equals(membership)) {
+                membership = now;
+                place = find();
+            }
+            double least = Double.POSITIVE_INFINITY;
+            for (Path cgroup = place == null ? null : place.directory();
+                    cgroup != null && cgroup.startsWith(place.mountPoint());
+                    cgroup = cgroup.getParent()) {
+                final long[] quota = ProcFiles.numbers(quotaAndPeriod(cgroup), 2);
+                if (quota[0] > 0 && quota[1] > 0) {
+                    least = Math.min(least, (double) quota[0] / quota[1]);
+                }
+            }
+            return least;
+        }
+
+        private CgroupMounts.Place find() {
+            try {
+                return host.placeOf("cpu")
+                        .or(() -> host.placeOf(CgroupMounts.UNIFIED))
+                        .orElse(null);
+            } catch (final RuntimeException oddFile) {
+                return null;
+            }
+        }
+
+        private String quotaAndPeriod(final Path cgroup) {
+            return place.isUnified()
+                    ? KernelFiles.read(cgroup.resolve("cpu.max"))
+                    : KernelFiles.read(cgroup.resolve("cpu.cfs_quota_us"))
+                            + " "
+                            + KernelFiles.read(cgroup.resolve("cpu.cfs_period_us"));
+        }
     }
 }

@@ -11,9 +11,12 @@ import io.berth.worker.protocol.AttemptGate;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2LongCounterMap;
+import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 
@@ -242,5 +245,111 @@ public final class AttemptLedger implements AttemptGate {
 
     private long memberMs() {
         return TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - joinedNs);
+    }
+
+    /** A bounded map from recent requests to numbers. It evicts the oldest generation when full. */
+    private static final class RecentRequests {
+        static final long MISSING = Long.MIN_VALUE;
+
+        private static final float LOAD = 0.75f;
+
+        private final Long2LongHashMap[] generations;
+        private final long[] writtenNs;
+        private final int each;
+        private int newest;
+        private boolean hasForgotten;
+        private long forgottenNs;
+
+        /**
+         * @param each the number of requests per generation.
+         */
+        RecentRequests(final int count, final int each) {
+            this.each = each;
+            generations = new Long2LongHashMap[count];
+            writtenNs = new long[count];
+            Arrays.setAll(generations, i -> new Long2LongHashMap(8, LOAD, MISSING));
+        }
+
+        void put(final long nowNs, final long request, final long value) {
+            if (generations[newest].size() == each) {
+                newest = (newest + 1) % generations.length;
+                hasForgotten = !generations[newest].isEmpty();
+                forgottenNs = writtenNs[newest];
+                generations[newest].clear();
+            }
+            generations[newest].put(request, value);
+            writtenNs[newest] = nowNs;
+        }
+
+        long get(final long request) {
+            long value = MISSING;
+            for (int age = 0; age < generations.length && value == MISSING; age++) {
+                value = generations[Math.floorMod(newest - age, generations.length)].get(request);
+            }
+            return value;
+        }
+
+        /** Whether no entry from the last {@code backNs} nanoseconds has been evicted. */
+        boolean reaches(final long nowNs, final long backNs) {
+            return !hasForgotten || nowNs - forgottenNs > backNs;
+        }
+    }
+
+    /**
+     * A ring buffer of recent results. It is off-heap so that garbage collections don't copy them.
+     */
+    private static final class ResultRing {
+        /** The position returned for a result that could not be stored. */
+        static final long NOWHERE = -1;
+
+        private final int capacity;
+        private ByteBuffer ring;
+        private long end;
+
+        ResultRing(final int capacity) {
+            this.capacity = capacity;
+        }
+
+        /**
+         * @return the position to pass to {@link #get}.
+         */
+        long add(final PastRun run) {
+            final byte[] head = run.head();
+            final int length = head.length + run.streamed().length + run.body().length;
+            final int room = Integer.BYTES + length;
+            if (room > capacity || !isAllocated()) {
+                return NOWHERE;
+            }
+            final long left = capacity - end % capacity;
+            final long position = room > left ? end + left : end;
+            ring.position((int) (position % capacity))
+                    .putInt(length)
+                    .put(head)
+                    .put(run.streamed())
+                    .put(run.body());
+            end = position + room;
+            return position;
+        }
+
+        private boolean isAllocated() {
+            try {
+                ring = ring == null ? ByteBuffer.allocateDirect(capacity) : ring;
+                return true;
+            } catch (final OutOfMemoryError takenByHandlers) {
+                return false;
+            }
+        }
+
+        /**
+         * @return null if the result was not stored or has been overwritten.
+         */
+        byte[] get(final long position) {
+            if (position == NOWHERE || end - position > capacity) {
+                return null;
+            }
+            final byte[] bytes = new byte[ring.position((int) (position % capacity)).getInt()];
+            ring.get(bytes);
+            return bytes;
+        }
     }
 }

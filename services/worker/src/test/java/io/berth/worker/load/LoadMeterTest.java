@@ -117,7 +117,7 @@ class LoadMeterTest implements LoadListener, ProcessHost {
         for (final Method method : SandboxListener.class.getMethods()) {
             assertNotEquals(
                     SandboxListener.class,
-                    MeteredListener.class
+                    LoadMeter.MeteredListener.class
                             .getMethod(method.getName(), method.getParameterTypes())
                             .getDeclaringClass(),
                     method::toString);
