@@ -55,6 +55,7 @@
     <module>proof/brokers</module>
     <module>proof/system-tests</module>
     <module>ops-scripts/distribution</module>
+    <module>lambda/distribution</module>
   </modules>
 
   <properties>

@@ -4,15 +4,27 @@
   <formats>
     <format>tar.gz</format>
   </formats>
-  <baseDirectory>berth-${project.version}</baseDirectory>
+  <baseDirectory>${berth.package}-${project.version}</baseDirectory>
   <fileSets>
     <fileSet>
-      <directory>${project.basedir}/../src/main/dist/bin</directory>
+      <directory>${berth.scripts}/src/main/dist/bin</directory>
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/../src/main/dist</directory>
+      <directory>${berth.scripts}/src/main/dist</directory>
+      <excludes><exclude>bin/**</exclude></excludes>
+      <outputDirectory></outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <!-- What a larger package adds. -->
+    <fileSet>
+      <directory>${project.basedir}/src/main/dist/bin</directory>
+      <outputDirectory>bin</outputDirectory>
+      <fileMode>0755</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/src/main/dist</directory>
       <excludes><exclude>bin/**</exclude></excludes>
       <outputDirectory></outputDirectory>
       <fileMode>0644</fileMode>

@@ -8,29 +8,32 @@
     <version>0.6.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>distribution</artifactId>
+  <artifactId>balancer-distribution</artifactId>
   <packaging>pom</packaging>
-  <description>Packs the archive and the Debian package, and tests them as an operator uses them</description>
+  <description>Packs the archive and the Debian package berth-balancer. A larger package inherits these steps</description>
 
   <properties>
+    <berth.package>berth-balancer</berth.package>
+    <!-- This path must also hold in a module that inherits it. -->
+    <berth.scripts>${project.basedir}/../../ops-scripts</berth.scripts>
     <!-- CI sets this after its first build, so that the archive and the package are built only once. -->
     <skipPackages>false</skipPackages>
   </properties>
 
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>ops-scripts</artifactId></dependency>
-    <dependency><groupId>io.berth</groupId><artifactId>drills</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
     <plugins>
       <plugin>
-        <!-- ops-scripts/target/berth-<version>.tar.gz with bin, conf, docs, examples, lib, and lib/proof that one may delete. -->
+        <!-- ops-scripts/target/<package>-<version>.tar.gz with bin, conf, docs, examples and lib. -->
         <artifactId>maven-assembly-plugin</artifactId>
         <configuration>
-          <descriptors><descriptor>distribution.xml</descriptor></descriptors>
-          <outputDirectory>${project.basedir}/../target</outputDirectory>
-          <finalName>berth-${project.version}</finalName>
+          <descriptors><descriptor>${berth.scripts}/distribution/distribution.xml</descriptor></descriptors>
+          <outputDirectory>${berth.scripts}/target</outputDirectory>
+          <finalName>${berth.package}-${project.version}</finalName>
           <appendAssemblyId>false</appendAssemblyId>
           <attach>false</attach>
           <skipAssembly>${skipPackages}</skipAssembly>
@@ -49,13 +52,13 @@
 
   <profiles>
     <profile>
-      <!-- The two packages in target. A profile, so that ops-scripts/berth does not even fetch its plugins. -->
+      <!-- The Debian package in target. A profile, so that ops-scripts/berth does not even fetch its plugins. -->
       <id>deb</id>
       <activation><property><name>!skipDeb</name></property></activation>
       <properties>
-        <berth.dist>${project.basedir}/../src/main/dist</berth.dist>
-        <berth.deb>${project.build.directory}/berth_${project.version}_all.deb</berth.deb>
-        <berth.tools.deb>${project.build.directory}/berth-tools_${project.version}_all.deb</berth.tools.deb>
+        <berth.archive>${berth.scripts}/target/${berth.package}-${project.version}.tar.gz</berth.archive>
+        <berth.shared>${berth.scripts}/distribution/src</berth.shared>
+        <berth.deb>${project.build.directory}/${berth.package}_${project.version}_all.deb</berth.deb>
       </properties>
       <build>
         <plugins>
@@ -69,13 +72,28 @@
               <execution>
                 <id>gzip</id><phase>prepare-package</phase><goals><goal>exec</goal></goals>
                 <configuration>
-                  <commandlineArgs>-XX:TieredStopAtLevel=1 src/build/Gzip.java ${project.version} target/deb src/deb/changelog src/deb/berth.1</commandlineArgs>
+                  <commandlineArgs>-XX:TieredStopAtLevel=1 "${berth.shared}/build/Gzip.java" ${project.version} target/deb "${berth.shared}/deb/changelog" "${berth.shared}/deb/berth.1"</commandlineArgs>
                 </configuration>
               </execution>
               <execution>
                 <id>linux-jars</id><phase>prepare-package</phase><goals><goal>exec</goal></goals>
                 <configuration>
-                  <commandlineArgs>-XX:TieredStopAtLevel=1 src/build/LinuxJars.java target/deb/lib %classpath jna lz4-java snappy-java zstd-jni</commandlineArgs>
+                  <commandlineArgs>-XX:TieredStopAtLevel=1 "${berth.shared}/build/LinuxJars.java" target/deb/lib %classpath jna lz4-java snappy-java zstd-jni</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>control</id><phase>prepare-package</phase><goals><goal>copy-resources</goal></goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/deb/control</outputDirectory>
+                  <resources>
+                    <resource><directory>${berth.shared}/deb/scripts</directory></resource>
+                    <resource><directory>${project.basedir}/src/deb/control</directory></resource>
+                  </resources>
                 </configuration>
               </execution>
             </executions>
@@ -84,12 +102,13 @@
             <groupId>org.vafer</groupId><artifactId>jdeb</artifactId>
             <configuration>
               <deb>${berth.deb}</deb>
+              <controlDir>${project.build.directory}/deb/control</controlDir>
               <skip>${skipPackages}</skip>
               <skipPOMs>false</skipPOMs>
               <attach>false</attach>
               <dataSet>
                 <data>
-                  <type>archive</type><src>${project.basedir}/../target/berth-${project.version}.tar.gz</src>
+                  <type>archive</type><src>${berth.archive}</src>
                   <includes>*/lib/*.jar</includes>
                   <excludes>*/lib/jna-*,*/lib/lz4-java-*,*/lib/snappy-java-*,*/lib/zstd-jni-*</excludes>
                   <mapper><type>perm</type><strip>1</strip><prefix>/usr/share/berth</prefix><filemode>644</filemode></mapper>
@@ -100,43 +119,44 @@
                   <mapper><type>perm</type><prefix>/usr/share/berth/lib</prefix><filemode>644</filemode></mapper>
                 </data>
                 <data>
-                  <type>directory</type><src>${berth.dist}</src>
-                  <includes>bin/*</includes>
-                  <excludes>bin/*.bash</excludes>
-                  <mapper><type>perm</type><prefix>/usr/share/berth</prefix><filemode>755</filemode></mapper>
+                  <type>archive</type><src>${berth.archive}</src>
+                  <includes>*/bin/*</includes>
+                  <excludes>*/bin/*.bash</excludes>
+                  <mapper><type>perm</type><strip>1</strip><prefix>/usr/share/berth</prefix><filemode>755</filemode></mapper>
                 </data>
                 <data>
-                  <type>directory</type><src>${berth.dist}</src>
-                  <includes>bin/*.bash,conf/**,monitoring/**</includes>
-                  <mapper><type>perm</type><prefix>/usr/share/berth</prefix><filemode>644</filemode></mapper>
+                  <type>archive</type><src>${berth.archive}</src>
+                  <includes>*/bin/*.bash,*/conf/*.*,*/monitoring/**/*.*</includes>
+                  <mapper><type>perm</type><strip>1</strip><prefix>/usr/share/berth</prefix><filemode>644</filemode></mapper>
                 </data>
                 <data>
-                  <type>directory</type><src>${berth.dist}/systemd</src>
-                  <mapper><type>perm</type><prefix>/lib/systemd/system</prefix><filemode>644</filemode></mapper>
+                  <type>archive</type><src>${berth.archive}</src>
+                  <includes>*/systemd/*.*</includes>
+                  <mapper><type>perm</type><strip>2</strip><prefix>/lib/systemd/system</prefix><filemode>644</filemode></mapper>
                 </data>
                 <data>
                   <!-- The layout of the repository, so that relative links work. -->
-                  <type>archive</type><src>${project.basedir}/../target/berth-${project.version}.tar.gz</src>
+                  <type>archive</type><src>${berth.archive}</src>
                   <includes>**/*.md,*/docs/**/*.*,*/examples/**/*.*,*/examples/shell/bootstrap</includes>
                   <mapper><type>perm</type><strip>1</strip><prefix>/usr/share/doc/berth</prefix></mapper>
                 </data>
                 <data>
                   <type>file</type><src>${project.basedir}/../../NOTICE</src>
-                  <mapper><type>perm</type><prefix>/usr/share/doc/berth</prefix><filemode>644</filemode></mapper>
+                  <mapper><type>perm</type><prefix>/usr/share/doc/${berth.package}</prefix><filemode>644</filemode></mapper>
                 </data>
                 <data>
-                  <type>file</type><src>${project.basedir}/src/deb/copyright</src>
-                  <mapper><type>perm</type><prefix>/usr/share/doc/berth</prefix><filemode>644</filemode></mapper>
+                  <type>file</type><src>${berth.shared}/deb/copyright</src>
+                  <mapper><type>perm</type><prefix>/usr/share/doc/${berth.package}</prefix><filemode>644</filemode></mapper>
                 </data>
                 <data>
                   <type>file</type><src>${project.build.directory}/deb/changelog.gz</src>
-                  <mapper><type>perm</type><prefix>/usr/share/doc/berth</prefix><filemode>644</filemode></mapper>
+                  <mapper><type>perm</type><prefix>/usr/share/doc/${berth.package}</prefix><filemode>644</filemode></mapper>
                 </data>
                 <data>
                   <type>file</type><src>${project.build.directory}/deb/berth.1.gz</src>
                   <mapper><type>perm</type><prefix>/usr/share/man/man1</prefix><filemode>644</filemode></mapper>
                 </data>
-                <data><type>file</type><src>${project.basedir}/src/deb/lintian-overrides</src><dst>/usr/share/lintian/overrides/berth</dst></data>
+                <data><type>file</type><src>${berth.shared}/deb/lintian-overrides</src><dst>/usr/share/lintian/overrides/${berth.package}</dst></data>
                 <data><type>link</type><linkName>/usr/share/man/man1/berth-service.1.gz</linkName><linkTarget>berth.1.gz</linkTarget></data>
                 <data><type>link</type><linkName>/usr/bin/berth</linkName><linkTarget>../share/berth/bin/berth</linkTarget></data>
                 <data><type>link</type><linkName>/usr/bin/berth-service</linkName><linkTarget>../share/berth/bin/berth-service</linkTarget></data>
@@ -144,22 +164,6 @@
             </configuration>
             <executions>
               <execution><phase>package</phase><goals><goal>jdeb</goal></goals></execution>
-              <execution>
-                <id>tools</id><phase>package</phase><goals><goal>jdeb</goal></goals>
-                <configuration>
-                  <deb>${berth.tools.deb}</deb>
-                  <controlDir>${project.basedir}/src/deb/tools</controlDir>
-                  <dataSet combine.self="override">
-                    <data>
-                      <type>archive</type><src>${project.basedir}/../target/berth-${project.version}.tar.gz</src>
-                      <includes>*/lib/proof/*.jar</includes>
-                      <mapper><type>perm</type><strip>1</strip><prefix>/usr/share/berth</prefix><filemode>644</filemode></mapper>
-                    </data>
-                    <data><type>link</type><linkName>/usr/share/doc/berth-tools</linkName><linkTarget>berth</linkTarget></data>
-                    <data><type>file</type><src>${project.basedir}/src/deb/tools.lintian-overrides</src><dst>/usr/share/lintian/overrides/berth-tools</dst></data>
-                  </dataSet>
-                </configuration>
-              </execution>
             </executions>
           </plugin>
           <plugin>
@@ -170,7 +174,7 @@
             <!-- The tests need the package. -->
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <systemPropertyVariables><deb>${berth.deb}</deb><tools.deb>${berth.tools.deb}</tools.deb></systemPropertyVariables>
+              <systemPropertyVariables><deb>${berth.deb}</deb><archive>${berth.archive}</archive></systemPropertyVariables>
             </configuration>
             <executions><execution><phase>integration-test</phase><goals><goal>test</goal></goals></execution></executions>
           </plugin>

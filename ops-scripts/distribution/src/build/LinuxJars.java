@@ -5,14 +5,13 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Copies jars without their native libraries for systems other than Linux. The remaining entries
  * are not compressed again, so this is quick. Arguments: the directory to write to, a class path,
- * and the names of the artifacts to copy from it.
+ * and the names of the artifacts to copy if it has them.
  */
 public final class LinuxJars {
     private static final Pattern FOREIGN =
@@ -24,14 +23,12 @@ public final class LinuxJars {
         for (final File stale : target.toFile().listFiles()) {
             Files.delete(stale.toPath());
         }
-        for (final String artifact : List.of(args).subList(2, args.length)) {
-            final Path jar =
-                    Stream.of(args[1].split(File.pathSeparator))
-                            .map(Path::of)
-                            .filter(path -> path.getFileName().toString().startsWith(artifact))
-                            .findFirst()
-                            .orElseThrow(() -> new IOException(artifact + " is no dependency"));
-            strip(Files.copy(jar, target.resolve(jar.getFileName())));
+        for (final String entry : args[1].split(File.pathSeparator)) {
+            final Path jar = Path.of(entry);
+            final String name = jar.getFileName().toString();
+            if (Stream.of(args).skip(2).anyMatch(name::startsWith)) {
+                strip(Files.copy(jar, target.resolve(name)));
+            }
         }
     }
 

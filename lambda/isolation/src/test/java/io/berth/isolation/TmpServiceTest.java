@@ -22,7 +22,7 @@ class TmpServiceTest {
     private static final String HOST =
             """
             mount -n -t tmpfs -o size=4g,mode=755 test /var/lib
-            perl ../../ops-scripts/src/main/dist/bin/tmp-service.pl nobody &
+            perl ../distribution/src/main/dist/bin/tmp-service.pl nobody &
             until [ -e /var/lib/berth-tmp/socket ]; do kill -0 $!; sleep 0.02; done
             mkfifo -m 666 /var/lib/stop
             { cat /var/lib/stop; kill $!; rm /var/lib/berth-tmp/socket; } &

@@ -33,6 +33,8 @@ class ReleaseTest {
                 Program.of("sha256sum --check SHA256SUMS").in(release).ok(),
                 "berth-0.6.0.tar.gz: OK",
                 "berth_0.6.0_all.deb: OK",
+                "berth-balancer-0.6.0.tar.gz: OK",
+                "berth-balancer_0.6.0_all.deb: OK",
                 "berth-tools_0.6.0_all.deb: OK");
         assertHas(
                 Program.of("tar -tf berth-contract-0.6.0.tar.gz").in(release).ok(),

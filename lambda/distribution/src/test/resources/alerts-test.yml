@@ -1,6 +1,6 @@
 # For "promtool test rules". Each alert fires for the cell "bad" and not for the cell "good".
 rule_files:
-  - ../../../../src/main/dist/monitoring/alerts.yml
+  - ../../../../../ops-scripts/src/main/dist/monitoring/alerts.yml
 tests:
   - interval: 1m
     input_series:
