@@ -12,6 +12,8 @@
 
   <dependencies>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
+    <!-- Reads the byte order marks with which Windows saves text. -->
+    <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

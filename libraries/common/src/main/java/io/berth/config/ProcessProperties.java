@@ -1,5 +1,6 @@
 package io.berth.config;
 
+import io.berth.text.DurationText;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -15,6 +16,8 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import org.agrona.SystemUtil;
 
 /**
  * Reads settings from a properties file. Environment variables (BERTH_NODE_ID for berth.node.id)
@@ -244,7 +247,15 @@ public final class ProcessProperties {
                 : inRange(
                         key,
                         value,
-                        parse(key, value, DURATION, "a duration such as 500ms or 2s", allowed),
+                        DurationText.parse(value.toLowerCase(Locale.ROOT))
+                                .map(TimeUnit.NANOSECONDS::convert)
+                                .orElseThrow(
+                                        () ->
+                                                bad(
+                                                        key,
+                                                        value,
+                                                        "a duration such as 500ms or 2s, "
+                                                                + allowed)),
                         minNs,
                         maxNs,
                         allowed);
@@ -257,13 +268,7 @@ public final class ProcessProperties {
         final String allowed = formatSize(minBytes) + " to " + formatSize(maxBytes);
         return value == null
                 ? defaultBytes
-                : inRange(
-                        key,
-                        value,
-                        parse(key, value, SIZE, "a size such as 64k or 16m", allowed),
-                        minBytes,
-                        maxBytes,
-                        allowed);
+                : inRange(key, value, parseSize(key, value, allowed), minBytes, maxBytes, allowed);
     }
 
     /** Returns a size in bytes that must be a power of two, as Aeron's term buffers require. */
@@ -403,25 +408,12 @@ public final class ProcessProperties {
     };
     private static final String[] SIZE = {"", "k", "m", "g"};
 
-    private static long parse(
-            final String key,
-            final String value,
-            final String[] units,
-            final String example,
-            final String allowed) {
-        int digits = 0;
-        while (digits < value.length() && Character.isDigit(value.charAt(digits))) {
-            digits++;
+    private static long parseSize(final String key, final String value, final String allowed) {
+        try {
+            return SystemUtil.parseSize(key, value.replaceFirst("\\s+(?=\\D$)", ""));
+        } catch (final NumberFormatException | IndexOutOfBoundsException malformed) {
+            throw bad(key, value, "a size such as 64k or 16m, " + allowed);
         }
-        final String unit = value.substring(digits).trim().toLowerCase(Locale.ROOT);
-        for (int i = 0; i < units.length; i++) {
-            if (digits > 0 && digits <= 15 && units[i].equals(unit)) {
-                final long number = Long.parseLong(value.substring(0, digits));
-                final long factor = units == DURATION ? DURATION_FACTOR[i] : 1L << (10 * i);
-                return number > Long.MAX_VALUE / factor ? Long.MAX_VALUE : number * factor;
-            }
-        }
-        throw bad(key, value, example + ", " + allowed);
     }
 
     private static String format(final long ns) {

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,19 +49,20 @@ class ProcessPropertiesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void shouldReadEveryEncodingThatEditorsSave(final String name) throws IOException {
         final Charset charset = Charset.forName(name);
         final Path file = directory.resolve("node.properties");
-        Files.write(file, ("# größer\n" + LEVEL + "=1\n").getBytes(charset));
+        Files.write(file, ("\uFEFF# größer\r\n" + LEVEL + "=1\n").getBytes(charset));
 
         assertEquals("1", ProcessProperties.load(file, Map.of(), new Properties()).text(LEVEL));
     }
 
-    @Test
-    void shouldRefuseWhatIsNoText() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"ISO-8859-1", "UTF-16LE", "UTF-16BE", "X-UTF-32LE-BOM"})
+    void shouldRefuseWhatIsNoText(final String encoding) throws IOException {
         final Path file = directory.resolve("node.properties");
-        Files.write(file, "berth.node.id=\u00FC".getBytes(StandardCharsets.ISO_8859_1));
+        Files.write(file, "berth.node.id=\u00FC".getBytes(encoding));
 
         assertEquals(
                 "configuration file " + file + " is not a properties file in UTF-8",

@@ -1,5 +1,6 @@
 package io.berth.ops.cli;
 
+import io.berth.text.DurationText;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -8,8 +9,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Parses durations such as 250us, 500ms, 10s, 5m and 1h, up to 24 h. */
 public final class DurationConverter implements ITypeConverter<Duration> {
-    private static final Pattern FORM =
-            Pattern.compile("(\\d{1,9}) *(us|ms|s|m|h|(?:sec|second|min|minute|hour)s?)");
+
     private static final Duration LONGEST = Duration.ofHours(24);
 
     @Override
@@ -22,19 +22,15 @@ public final class DurationConverter implements ITypeConverter<Duration> {
     }
 
     private static Duration parse(final String text) {
-        final Matcher matcher = FORM.matcher(text.equals("0") ? "0s" : text.strip());
-        if (!matcher.matches()) {
-            throw new TypeConversionException(
-                    "'" + text + "' is not a duration such as 500ms, 2s or 5m");
-        }
-        final long number = Long.parseLong(matcher.group(1));
-        return switch (matcher.group(2)) {
-            case "us" -> Duration.ofNanos(number * 1_000);
-            case "ms" -> Duration.ofMillis(number);
-            case "s", "sec", "secs", "second", "seconds" -> Duration.ofSeconds(number);
-            case "m", "min", "mins", "minute", "minutes" -> Duration.ofMinutes(number);
-            default -> Duration.ofHours(number);
-        };
+        // Longer numbers would overflow the callers' milliseconds.
+        return DurationText.parse(text.equals("0") ? "0s" : text)
+                .filter(any -> !text.matches(".*\\d{10}.*"))
+                .orElseThrow(
+                        () ->
+                                new TypeConversionException(
+                                        "'"
+                                                + text
+                                                + "' is not a duration such as 500ms, 2s or 5m"));
     }
 
     /** Parses a deadline from 1 ms to 24 h. A bare number means seconds. */

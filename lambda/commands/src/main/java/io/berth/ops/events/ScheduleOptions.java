@@ -1,14 +1,15 @@
 package io.berth.ops.events;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.config.TextFile;
+import io.berth.errors.UserError;
 import io.berth.events.Schedule;
 import io.berth.events.Target;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ExpiryConverter;
 import io.berth.ops.cli.InputFile;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
@@ -99,10 +100,10 @@ final class ScheduleOptions {
             return payload == null ? stored : payload;
         }
         Checks.check(payload == null, "give only one of --payload and --payload-file");
-        final byte[] bytes = InputFile.read(payloadFile, Schedule.MAX_INPUT, "a payload");
-        final String text = new String(bytes, UTF_8);
-        Checks.check(
-                Arrays.equals(bytes, text.getBytes(UTF_8)), payloadFile + " is not UTF-8 text");
-        return text.replaceFirst("^\\uFEFF", "");
+        try {
+            return TextFile.text(InputFile.read(payloadFile, Schedule.MAX_INPUT, "a payload"));
+        } catch (final CharacterCodingException notText) {
+            throw new UserError(payloadFile + " is not UTF-8 text", notText);
+        }
     }
 }

@@ -1,16 +1,13 @@
 package io.berth.templates.document;
 
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.config.TextFile;
 import io.berth.templates.Position;
 import io.berth.templates.TemplateException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.Charset;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -72,31 +69,14 @@ public final class Documents {
             throw new TemplateException(
                     position, "the file is larger than the limit of " + MAX_FILE_MIB + " MiB");
         }
-        final String text = decode(file, bytes);
-        return text.startsWith("\uFEFF") ? text.substring(1) : text;
-    }
-
-    private static String decode(final Path file, final byte[] bytes) {
-        final CharBuffer text = CharBuffer.allocate(bytes.length);
-        final boolean isMalformed =
-                charsetOf(bytes).newDecoder().decode(ByteBuffer.wrap(bytes), text, true).isError();
-        text.flip();
-        if (isMalformed) {
-            final int line = 1 + (int) text.chars().filter(one -> one == '\n').count();
+        try {
+            return TextFile.text(bytes);
+        } catch (final CharacterCodingException notText) {
+            final String valid = new String(bytes, UTF_8).split("[\\x00\\uFFFD]", 2)[0];
+            final int line = 1 + (int) valid.chars().filter(one -> one == '\n').count();
             throw new TemplateException(
                     new Position(file, line), "this is not text in UTF-8: save the file as UTF-8");
         }
-        return text.toString();
-    }
-
-    private static Charset charsetOf(final byte[] bytes) {
-        if (bytes.length < 2) {
-            return UTF_8;
-        }
-        if (bytes[0] == 0 || bytes[0] == (byte) 0xFE) {
-            return UTF_16BE;
-        }
-        return bytes[1] == 0 || bytes[0] == (byte) 0xFF ? UTF_16LE : UTF_8;
     }
 
     static TemplateException duplicate(

@@ -4,15 +4,15 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.dataformat.csv.CsvMapper;
 import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
+import io.berth.config.TextFile;
 import io.berth.errors.Errors;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.MalformedInputException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -30,8 +30,7 @@ import java.util.zip.GZIPInputStream;
  */
 final class CsvTable implements Closeable {
     private static final int GZIP_MAGIC = 0x1f8b;
-    private static final int UTF_16_BIG_ENDIAN_MARK = 0xfeff;
-    private static final int UTF_16_LITTLE_ENDIAN_MARK = 0xfffe;
+
     private static final char[] SEPARATORS = {',', ';', '\t'};
 
     /** A line before the header row that tells spreadsheets the separator. */
@@ -64,9 +63,8 @@ final class CsvTable implements Closeable {
     CsvTable(final String file, final InputStream stream) {
         this.file = file;
         try {
-            final InputStream text = unzipped(stream);
-            reader = new BufferedReader(new InputStreamReader(text, charsetOf(text)));
-            final String top = withoutByteOrderMark(nextLine());
+            reader = new BufferedReader(TextFile.reader(unzipped(stream)));
+            final String top = nextLine();
             final Matcher declared = SEPARATOR_LINE.matcher(top == null ? "" : top);
             final String first = declared.matches() ? nextLine() : top;
             if (first == null || first.isBlank()) {
@@ -113,10 +111,6 @@ final class CsvTable implements Closeable {
         return column.toLowerCase(Locale.ROOT);
     }
 
-    private static String withoutByteOrderMark(final String line) {
-        return line != null && line.startsWith("\ufeff") ? line.substring(1) : line;
-    }
-
     /** The next line that is not blank, null at the end of the file. */
     private String nextLine() throws IOException {
         for (String text = readLine(); text != null; text = readLine()) {
@@ -142,6 +136,9 @@ final class CsvTable implements Closeable {
             if (line.length() == MAX_ROW_LENGTH) {
                 throw new IOException("a row of more than " + MAX_ROW_LENGTH + " characters");
             }
+            if (c == 0) {
+                throw new MalformedInputException(1);
+            }
             line.append((char) c);
             c = reader.read();
         }
@@ -155,23 +152,10 @@ final class CsvTable implements Closeable {
 
     private static InputStream unzipped(final InputStream stream) throws IOException {
         final BufferedInputStream buffered = new BufferedInputStream(stream);
-        return firstTwoBytes(buffered) == GZIP_MAGIC
-                ? new BufferedInputStream(new GZIPInputStream(buffered))
-                : buffered;
-    }
-
-    private static Charset charsetOf(final InputStream text) throws IOException {
-        final int mark = firstTwoBytes(text);
-        return mark == UTF_16_BIG_ENDIAN_MARK || mark == UTF_16_LITTLE_ENDIAN_MARK
-                ? StandardCharsets.UTF_16
-                : StandardCharsets.UTF_8;
-    }
-
-    private static int firstTwoBytes(final InputStream stream) throws IOException {
-        stream.mark(2);
-        final int bytes = stream.read() << 8 | stream.read();
-        stream.reset();
-        return bytes;
+        buffered.mark(2);
+        final int magic = buffered.read() << 8 | buffered.read();
+        buffered.reset();
+        return magic == GZIP_MAGIC ? new GZIPInputStream(buffered) : buffered;
     }
 
     boolean hasColumn(final String name) {
@@ -225,6 +209,10 @@ final class CsvTable implements Closeable {
     }
 
     private TraceException unreadable(final IOException cause) {
+        if (cause instanceof CharacterCodingException) {
+            // The reader decodes ahead, so the row is unknown.
+            return new TraceException(file + " is not text in UTF-8: save it as UTF-8", cause);
+        }
         return new TraceException(
                 String.format(
                         "%s: row %s: column 1: cannot be read: %s",

@@ -3,6 +3,7 @@ package io.berth.front.invoke;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonToken;
+import io.berth.config.TextFile;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.json.Json;
@@ -10,8 +11,7 @@ import io.berth.wire.TenantIds;
 import io.netty.util.AsciiString;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.nio.charset.CharacterCodingException;
 import java.util.Base64;
 import java.util.List;
 
@@ -133,12 +133,14 @@ public final class InvokeInput {
      * Removes a byte order mark and converts UTF-16: Windows writes both, runtimes read neither.
      */
     private static byte[] withoutMark(final byte[] text) {
-        final int first = text.length < 3 ? 0 : (text[0] & 0xFF) << 8 | text[1] & 0xFF;
-        if (first == 0xFFFE || first == 0xFEFF) {
-            return new String(text, StandardCharsets.UTF_16).getBytes(UTF_8);
+        // Every mark begins with a byte above ASCII, and no JSON does.
+        if (text.length == 0 || text[0] >= 0) {
+            return text;
         }
-        return first == 0xEFBB && text[2] == (byte) 0xBF
-                ? Arrays.copyOfRange(text, 3, text.length)
-                : text;
+        try {
+            return TextFile.text(text).getBytes(UTF_8);
+        } catch (final CharacterCodingException notText) {
+            return text;
+        }
     }
 }
