@@ -18,5 +18,6 @@
     <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>${cron.version}</version><optional>true</optional></dependency>
     <!-- AWS's own matcher, with which a test compares the event filters. -->
     <dependency><groupId>software.amazon.event.ruler</groupId><artifactId>event-ruler</artifactId><version>2.0.1</version><scope>test</scope></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -20,7 +20,7 @@
     <dependency><groupId>io.berth</groupId><artifactId>control</artifactId></dependency>
     <!-- HTTP with many waiting connections on one thread, and with trailers. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
-    <!-- TLS on the control port. -->
+    <!-- TLS to attached servers. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <!-- An event loop that can also wait for the media driver's sockets. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>

@@ -1,16 +1,12 @@
 package io.berth.node.control;
 
-import com.sun.net.httpserver.HttpServer;
 import io.berth.cluster.ServiceWindow;
 import io.berth.code.FileTrees;
-import io.berth.concurrent.BackgroundThread;
-import io.berth.config.LocalUsers;
 import io.berth.control.ControlRoute;
 import io.berth.control.EventStoreAddress;
 import io.berth.control.Fields;
 import io.berth.control.RouteTable;
 import io.berth.control.RouteTable.Login;
-import io.berth.metrics.HttpServers;
 import io.berth.node.member.AccessSettings;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.NodeAccess;
@@ -18,15 +14,12 @@ import io.berth.node.member.NodeCertificate;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.repair.MajoritySync;
 import io.berth.node.storage.CodeKeeper;
+import io.berth.port.PortServer;
 import io.berth.tls.CertificateKeeper;
-import io.berth.tls.TlsServer;
 import io.berth.wire.AccessList;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.FileSystemException;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
@@ -37,19 +30,11 @@ import org.agrona.CloseHelper;
  */
 public final class ControlServer implements AutoCloseable {
 
-    private static final long IDLE_THREAD_S = 30;
     private static final long CATCH_UP_MS = 2_000;
 
     private final NodeConfiguration configuration;
     private final OperatorRoutes operator;
-    private final ThreadPoolExecutor threads =
-            new ThreadPoolExecutor(
-                    0,
-                    HttpServers.MAX_CONNECTIONS,
-                    IDLE_THREAD_S,
-                    TimeUnit.SECONDS,
-                    new SynchronousQueue<>(),
-                    BackgroundThread.daemons("berth-control"));
+
     private final RouteTable routes;
     private volatile NodeAccess access;
     private volatile Runnable beforeLogin = () -> {};
@@ -124,17 +109,10 @@ public final class ControlServer implements AutoCloseable {
                                                                 : certificate.current()))));
         if (settings.tls().isOn()) {
             certificate = new CertificateKeeper(source.first(), source, log);
-            return new TlsServer(
-                    address, settings.tls().isRequired(), certificate::current, routes, threads);
+            return new PortServer(
+                    address, settings.tls().isRequired(), certificate::current, routes);
         }
-        if (LocalUsers.OF_PROCESS.isRestricted()) {
-            return new TlsServer(address, false, () -> null, routes, threads);
-        }
-        final HttpServer plain = HttpServers.bind(address);
-        HttpServers.serve(plain, routes);
-        plain.setExecutor(threads);
-        plain.start();
-        return () -> plain.stop(0);
+        return new PortServer(address, false, () -> null, routes);
     }
 
     /** Adds a route that is served once the node has caught up. Call before {@link #admitBy}. */
@@ -194,6 +172,5 @@ public final class ControlServer implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.quietCloseAll(server, certificate);
-        threads.shutdownNow();
     }
 }

@@ -10,7 +10,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlException;
 import io.berth.events.wire.Operation;
-import io.berth.metrics.HttpServers;
+import io.berth.testing.HttpServers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;

@@ -9,17 +9,19 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.berth.control.AnyNode;
 import io.berth.control.AuthoritySurvey;
 import io.berth.control.ControlChannel;
-import io.berth.metrics.HttpServers;
+import io.berth.control.Fields;
+import io.berth.port.PortServer;
+import io.berth.testing.HttpServers;
 import io.berth.tls.CertificateMarks;
 import io.berth.tls.ClusterTls;
 import io.berth.tls.IssuedCertificate;
 import io.berth.tls.PemFile;
 import io.berth.tls.ServerRole;
-import io.berth.tls.TlsServer;
 import io.berth.tls.TlsSettings;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,11 +37,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.agrona.CloseHelper;
@@ -57,7 +62,6 @@ class ControlOverTlsTest {
     @TempDir Path directory;
     private final MasterKey master;
     private final List<AutoCloseable> servers = new ArrayList<>();
-    private final ExecutorService threads = Executors.newCachedThreadPool();
 
     /** For each request that arrived, whether it was encrypted. */
     private final List<Boolean> arrived = new CopyOnWriteArrayList<>();
@@ -71,7 +75,6 @@ class ControlOverTlsTest {
     @AfterEach
     void stop() {
         CloseHelper.closeAll(servers);
-        threads.shutdownNow();
     }
 
     @Test
@@ -183,9 +186,8 @@ class ControlOverTlsTest {
     void shouldGiveUpOnAServerThatStopsReading() throws IOException {
         final IssuedCertificate certificate = Issuer.forNode(master, HOUR);
         final CompletableFuture<Void> end = new CompletableFuture<>();
-        try (TlsServer server =
-                new TlsServer(
-                        loopback(), true, () -> certificate, exchange -> end.join(), threads)) {
+        try (PortServer server =
+                new PortServer(loopback(), true, () -> certificate, exchange -> end.join())) {
             final ControlChannel channel = pinned("127.0.0.1:" + server.port());
             // The server itself would close the connection after 10 s.
             assertTimeoutPreemptively(
@@ -253,8 +255,8 @@ class ControlOverTlsTest {
 
     private String serve(final boolean isRequired, final IssuedCertificate certificate)
             throws IOException {
-        final TlsServer server =
-                new TlsServer(loopback(), isRequired, () -> certificate, this::echo, threads);
+        final PortServer server =
+                new PortServer(loopback(), isRequired, () -> certificate, this::echo);
         servers.add(server);
         return "127.0.0.1:" + server.port();
     }
@@ -273,12 +275,42 @@ class ControlOverTlsTest {
 
     private void echo(final HttpExchange exchange) throws IOException {
         try (exchange) {
-            arrived.add(TlsServer.isEncrypted(exchange));
+            arrived.add(PortServer.isEncrypted(exchange));
             clientPorts.add(exchange.getRemoteAddress().getPort());
             final byte[] body = exchange.getRequestBody().readAllBytes();
             exchange.sendResponseHeaders(
                     200, exchange.getRequestURI().getPath().equals("/stream") ? 0 : body.length);
             exchange.getResponseBody().write(body);
+        }
+    }
+
+    @Test
+    void shouldDeferAResponseAndCancelItIfTheClientLeaves() throws Exception {
+        final IssuedCertificate certificate = Issuer.forNode(master, HOUR);
+        final BlockingQueue<CompletableFuture<Void>> waiting = new LinkedBlockingQueue<>();
+        final HttpHandler deferring =
+                exchange -> {
+                    final CompletableFuture<Void> awaited = new CompletableFuture<>();
+                    clientPorts.add(exchange.getRemoteAddress().getPort());
+                    PortServer.defer(exchange, awaited, same -> same.sendResponseHeaders(200, -1));
+                    waiting.add(awaited);
+                };
+        try (PortServer server = new PortServer(loopback(), true, () -> certificate, deferring)) {
+            final ControlChannel channel = pinned("127.0.0.1:" + server.port());
+            final FutureTask<Fields> first =
+                    new FutureTask<>(() -> channel.ask("/", null, LIMIT_MS));
+            new Thread(first).start();
+            waiting.take().completeOnTimeout(null, 1_200, TimeUnit.MILLISECONDS);
+            first.get();
+
+            assertThrows(IOException.class, () -> channel.ask("/", null, 200));
+
+            assertThrows(
+                    CancellationException.class, () -> waiting.take().get(30, TimeUnit.SECONDS));
+            assertEquals(
+                    1,
+                    clientPorts.size(),
+                    "a check for a client that has left spoils no connection");
         }
     }
 }

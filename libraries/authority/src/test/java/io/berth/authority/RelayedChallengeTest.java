@@ -14,7 +14,7 @@ import io.berth.tls.ClusterTls;
 import io.berth.tls.IssuedCertificate;
 import io.berth.tls.Nonces;
 import io.berth.tls.PemFile;
-import io.berth.tls.TlsServer;
+import io.berth.port.PortServer;
 import io.berth.tls.TlsSettings;
 import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
@@ -27,8 +27,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -46,14 +44,12 @@ class RelayedChallengeTest {
     @TempDir private Path directory;
     private final Identity key = Identity.generate();
     private final List<AutoCloseable> servers = new ArrayList<>();
-    private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<String> signatures = new CopyOnWriteArrayList<>();
     private volatile String lastChallenge;
 
     @AfterEach
     void stop() {
         CloseHelper.closeAll(servers);
-        threads.shutdownNow();
     }
 
     @Test
@@ -106,13 +102,9 @@ class RelayedChallengeTest {
             throws IOException {
         final MasterKey master = MasterKey.generate();
         final IssuedCertificate certificate = Issuer.forNode(master, Duration.ofHours(1));
-        final TlsServer server =
-                new TlsServer(
-                        new InetSocketAddress("127.0.0.1", 0),
-                        false,
-                        () -> certificate,
-                        node,
-                        threads);
+        final PortServer server =
+                new PortServer(
+                        new InetSocketAddress("127.0.0.1", 0), false, () -> certificate, node);
         servers.add(server);
         final String address = "127.0.0.1:" + server.port();
         final Path file = directory.resolve(server.port() + ".crt");

@@ -13,7 +13,7 @@ import io.berth.tls.ExtraAuthorities;
 import io.berth.tls.IssuedCertificate;
 import io.berth.tls.PemFile;
 import io.berth.tls.ServerRole;
-import io.berth.tls.TlsServer;
+import io.berth.port.PortServer;
 import io.berth.tls.TlsSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -25,8 +25,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
@@ -43,10 +41,8 @@ class RotatedAuthorityTest {
 
     @TempDir private Path directory;
 
-    @AutoClose("shutdownNow")
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    @AutoClose private PortServer server;
 
-    @AutoClose private TlsServer server;
     private volatile IssuedCertificate shown;
     private MasterKey former;
     private MasterKey switched;
@@ -60,12 +56,11 @@ class RotatedAuthorityTest {
         switched = former.advance(RotationPhase.CA_ANNOUNCED).advance(RotationPhase.CA_SWITCHED);
         finished = switched.advance(RotationPhase.STEADY);
         server =
-                new TlsServer(
+                new PortServer(
                         new InetSocketAddress("127.0.0.1", 0),
                         true,
                         () -> shown,
-                        exchange -> exchange.sendResponseHeaders(200, -1),
-                        threads);
+                        exchange -> exchange.sendResponseHeaders(200, -1));
         address = "127.0.0.1:" + server.port();
         file =
                 Files.writeString(

@@ -6,7 +6,7 @@ import io.berth.tls.Nonces;
 import io.berth.tls.ServerRole;
 import io.berth.tls.TlsClient;
 import io.berth.tls.TlsMismatch;
-import io.berth.tls.TlsServer;
+import io.berth.port.PortServer;
 import io.berth.wire.Identity;
 import io.berth.wire.PublicKey;
 import java.io.IOException;
@@ -183,7 +183,7 @@ public final class ControlChannel {
             answer = post(client, request, body, limitMs, identity, challengeOf(answer));
         }
         keep(challengeOf(answer));
-        if (answer.getResponseCode() == TlsServer.UPGRADE_REQUIRED) {
+        if (answer.getResponseCode() == PortServer.UPGRADE_REQUIRED) {
             answer.disconnect();
             throw TlsMismatch.of(ClusterTls.adviceFor(address()));
         }

@@ -3,7 +3,7 @@ package io.berth.control;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import io.berth.storage.Sha256;
-import io.berth.tls.TlsServer;
+import io.berth.port.PortServer;
 import io.berth.wire.AccessList;
 import io.berth.wire.Challenges;
 import io.berth.wire.Grant;
@@ -116,7 +116,7 @@ public final class ControlGate {
         final Headers headers = exchange.getRequestHeaders();
         final String challenge = headers.getFirst(CHALLENGE);
         exchange.getResponseHeaders()
-                .set(CHALLENGE, challenges.issue(TlsServer.newNonce(exchange)));
+                .set(CHALLENGE, challenges.issue(PortServer.newNonce(exchange)));
         final String ownKey = headers.containsKey(AGREE) ? identity().publicKey().toString() : null;
         if (ownKey != null) {
             exchange.getResponseHeaders().set(AGREE, ownKey);

@@ -2,7 +2,7 @@ package io.berth.control;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.berth.schemas.protocol.KeyRole;
-import io.berth.tls.TlsServer;
+import io.berth.port.PortServer;
 import io.berth.wire.Grant;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,7 +63,7 @@ public final class ControlRequest {
      * Throws unless nobody else can read the response, because it uses TLS or stays on this host.
      */
     public void requirePrivate() throws ControlException {
-        if (!TlsServer.isEncrypted(exchange)
+        if (!PortServer.isEncrypted(exchange)
                 && !exchange.getRemoteAddress().getAddress().isLoopbackAddress()) {
             throw new ControlException(
                     ControlException.REFUSED,

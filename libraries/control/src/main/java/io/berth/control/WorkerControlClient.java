@@ -5,7 +5,7 @@ import io.berth.errors.Errors;
 import io.berth.tls.ClusterTls;
 import io.berth.tls.ServerRole;
 import io.berth.tls.TlsClient;
-import io.berth.tls.TlsServer;
+import io.berth.port.PortServer;
 import io.berth.wire.KeyFile;
 import io.berth.wire.NodeProof;
 import java.io.IOException;
@@ -188,7 +188,7 @@ public final class WorkerControlClient {
     }
 
     private HttpRequest proven(final URI uri, final HttpResponse<?> greeting) {
-        if (greeting.statusCode() == TlsServer.UPGRADE_REQUIRED) {
+        if (greeting.statusCode() == PortServer.UPGRADE_REQUIRED) {
             throw new IllegalStateException("it requires TLS: set berth.tls on the nodes too");
         }
         final String challenge =

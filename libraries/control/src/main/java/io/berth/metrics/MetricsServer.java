@@ -1,21 +1,14 @@
 package io.berth.metrics;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import io.berth.concurrent.BackgroundThread;
-import io.berth.config.LocalUsers;
 import io.berth.tls.CertificateKeeper;
 import io.berth.tls.IssuedCertificate;
-import io.berth.tls.TlsServer;
+import io.berth.port.PortServer;
 import io.berth.tls.TlsSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
@@ -26,23 +19,13 @@ import org.agrona.CloseHelper;
  */
 public final class MetricsServer implements AutoCloseable {
     private static final String TEXT = "text/plain; charset=utf-8";
-    private static final long IDLE_THREAD_S = 60;
 
-    private final ExecutorService threads =
-            new ThreadPoolExecutor(
-                    0,
-                    HttpServers.MAX_CONNECTIONS,
-                    IDLE_THREAD_S,
-                    TimeUnit.SECONDS,
-                    new SynchronousQueue<>(),
-                    BackgroundThread.daemons("berth-http"));
     private final Monitored process;
     private final boolean requiresTls;
     private final boolean hasTls;
     private final MetricsToken token;
     private final boolean isOnLoopback;
-    private final AutoCloseable server;
-    private final int port;
+    private final PortServer server;
 
     /** Null without TLS, and until the port is bound. */
     private volatile CertificateKeeper keeper;
@@ -61,20 +44,8 @@ public final class MetricsServer implements AutoCloseable {
         token = settings.token();
         isOnLoopback = !address.isUnresolved() && address.getAddress().isLoopbackAddress();
         hasTls = settings.tls() != TlsSettings.Mode.OFF;
-        if (!hasTls && !LocalUsers.OF_PROCESS.isRestricted()) {
-            final HttpServer plain = HttpServers.bind(address);
-            plain.setExecutor(threads);
-            HttpServers.serve(plain, this::answer);
-            plain.start();
-            server = () -> plain.stop(0);
-            port = plain.getAddress().getPort();
-        } else {
-            final TlsServer shared =
-                    new TlsServer(address, false, this::certificate, this::answer, threads);
-            server = shared;
-            port = shared.port();
-            keeper = hasTls ? new CertificateKeeper("its metrics", null, certificates, log) : null;
-        }
+        server = new PortServer(address, false, this::certificate, this::answer);
+        keeper = hasTls ? new CertificateKeeper("its metrics", null, certificates, log) : null;
     }
 
     /**
@@ -108,7 +79,7 @@ public final class MetricsServer implements AutoCloseable {
     }
 
     public int port() {
-        return port;
+        return server.port();
     }
 
     private IssuedCertificate certificate() {
@@ -140,7 +111,7 @@ public final class MetricsServer implements AutoCloseable {
         // A scraper that sends its token in clear text must fail, so that somebody corrects it.
         final boolean needsTls = requiresTls || hasTls && !isOnLoopback && authorization != null;
         final String subject = requiresTls ? "/metrics" : "a scrape with a token";
-        if (!needsTls || TlsServer.isEncrypted(exchange)) {
+        if (!needsTls || PortServer.isEncrypted(exchange)) {
             final boolean namesTenants = isOnLoopback || token.isIn(authorization);
             final Samples samples = new Samples(namesTenants);
             samples.add(
@@ -151,13 +122,13 @@ public final class MetricsServer implements AutoCloseable {
         } else if (certificate() == null) {
             say(
                     exchange,
-                    TlsServer.UPGRADE_REQUIRED,
+                    PortServer.UPGRADE_REQUIRED,
                     subject
                             + " requires TLS, but this process has no certificate yet: its log says why");
         } else {
             say(
                     exchange,
-                    TlsServer.UPGRADE_REQUIRED,
+                    PortServer.UPGRADE_REQUIRED,
                     subject
                             + " requires TLS: use https with the cluster's ca.crt and the server name berth.invalid");
         }
@@ -226,6 +197,5 @@ public final class MetricsServer implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.quietCloseAll(server, keeper);
-        threads.shutdownNow();
     }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.net.httpserver.HttpServer;
 import io.berth.config.KnownNodes;
-import io.berth.metrics.HttpServers;
+import io.berth.testing.HttpServers;
 import io.berth.wire.AccessList;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.net.httpserver.HttpServer;
 import io.berth.control.RouteTable.Login;
-import io.berth.metrics.HttpServers;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.testing.Http;
+import io.berth.testing.HttpServers;
 import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
 import io.berth.wire.Identity;

@@ -14,7 +14,7 @@ import io.berth.ops.local.LocalProcess;
 import io.berth.proof.harness.Harness;
 import io.berth.testing.Http;
 import io.berth.testing.Program;
-import io.berth.tls.TlsServer;
+import io.berth.port.PortServer;
 import io.berth.transport.FreePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -53,7 +53,7 @@ final class MetricsPorts {
 
     void assertOnlyProbesPassInClearText() {
         for (final int port : all()) {
-            Http.get("http://127.0.0.1:" + port + "/metrics").expect(TlsServer.UPGRADE_REQUIRED);
+            Http.get("http://127.0.0.1:" + port + "/metrics").expect(PortServer.UPGRADE_REQUIRED);
             Http.get("http://127.0.0.1:" + port + "/ready").expect(200);
         }
     }

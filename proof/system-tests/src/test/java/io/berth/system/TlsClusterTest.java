@@ -20,7 +20,7 @@ import io.berth.testing.Berth;
 import io.berth.testing.Http;
 import io.berth.testing.Program;
 import io.berth.tls.ClusterTls;
-import io.berth.tls.TlsServer;
+import io.berth.port.PortServer;
 import io.berth.tls.TlsSettings;
 import io.berth.wire.Grant;
 import io.berth.wire.KeyOrder;
@@ -98,7 +98,8 @@ class TlsClusterTest {
         final List<X509Certificate> first = certificates();
         assertCommandsFindTheCa();
         metrics.assertOnlyProbesPassInClearText();
-        Http.get("http://127.0.0.1:" + frontPort() + "/metrics").expect(TlsServer.UPGRADE_REQUIRED);
+        Http.get("http://127.0.0.1:" + frontPort() + "/metrics")
+                .expect(PortServer.UPGRADE_REQUIRED);
         assertHas(get("127.0.0.1", "/metrics"), "berth_front_ready");
         metrics.assertPrometheusScrapes(directory, tls.authority());
         assertTrue(
@@ -216,7 +217,7 @@ class TlsClusterTest {
         status("", 0);
         run("", 0, "cluster check-network");
 
-        Http.get("http://127.0.0.1:" + workerPort()).expect(TlsServer.UPGRADE_REQUIRED);
+        Http.get("http://127.0.0.1:" + workerPort()).expect(PortServer.UPGRADE_REQUIRED);
     }
 
     /** Runs a command that learns the event store's address from the node. */

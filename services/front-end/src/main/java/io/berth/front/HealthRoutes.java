@@ -9,7 +9,7 @@ import io.berth.front.lookup.LeaderWatch;
 import io.berth.metrics.MetricsServer;
 import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
-import io.berth.tls.TlsServer;
+import io.berth.port.PortServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
@@ -90,7 +90,7 @@ final class HealthRoutes {
 
     private static Response refuseClearText() {
         return Response.of(
-                TlsServer.UPGRADE_REQUIRED,
+                PortServer.UPGRADE_REQUIRED,
                 TEXT,
                 ("/metrics requires TLS: use https, here or at "
                                 + FrontEndSettings.METRICS_ADDRESS

@@ -9,8 +9,9 @@ import io.berth.tls.TlsSettings;
 import io.berth.transport.FreePorts;
 import io.berth.wire.KeyFile;
 import io.berth.wire.NodeProof;
-import io.berth.worker.control.ThreadedControl;
+import io.berth.worker.control.ControlTls;
 import io.berth.worker.control.WorkerCertificate;
+import io.berth.worker.control.WorkerControl;
 import io.berth.worker.protocol.HaltReason;
 import io.berth.worker.protocol.ServerOffer;
 import io.berth.worker.protocol.WorkerSettings;
@@ -49,7 +50,7 @@ public final class EmbeddedWorker implements AutoCloseable {
     private final WorkerAgent agent;
     private final Consumer<String> log;
     private final LocalActivity activity = new LocalActivity();
-    private ThreadedControl control;
+    private WorkerControl control;
     private NodeListWatch nodeList;
 
     /**
@@ -153,8 +154,8 @@ public final class EmbeddedWorker implements AutoCloseable {
     }
 
     /** The nodes ask every worker about an SDK's retry, and about the figures of functions. */
-    private ThreadedControl openControl(final Server server) throws IOException {
-        return new ThreadedControl(
+    private WorkerControl openControl(final Server server) throws IOException {
+        return WorkerControl.open(
                 new InetSocketAddress(
                         server.endpoint.host(), server.endpoint.port() + NodeProof.PORT_OFFSET),
                 agent.verifier()::key,
@@ -163,15 +164,16 @@ public final class EmbeddedWorker implements AutoCloseable {
                         parts.attempts::answer,
                         ActivityQuery.PATH,
                         activity::answer),
-                server.tls,
                 server.tls == TlsSettings.Mode.OFF
                         ? null
-                        : new WorkerCertificate(
-                                server.ingress,
-                                server.settings.name(),
-                                server.pairFile,
-                                driver.links() != null,
-                                log));
+                        : new ControlTls(
+                                server.tls == TlsSettings.Mode.REQUIRED,
+                                new WorkerCertificate(
+                                        server.ingress,
+                                        server.settings.name(),
+                                        server.pairFile,
+                                        driver.links() != null,
+                                        log)));
     }
 
     /** Completes when the cluster has accepted the worker, or fails if the worker stops first. */

@@ -12,7 +12,7 @@ import io.berth.control.RouteTable;
 import io.berth.events.wire.Operation;
 import io.berth.front.lambda.StoreSurvey.Member;
 import io.berth.front.lambda.StoreSurvey.Role;
-import io.berth.metrics.HttpServers;
+import io.berth.testing.HttpServers;
 import io.berth.wire.AccessList;
 import java.io.IOException;
 import java.net.InetSocketAddress;

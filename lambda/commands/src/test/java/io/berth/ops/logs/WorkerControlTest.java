@@ -10,9 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpServer;
 import io.berth.cluster.WorkerContact;
 import io.berth.control.WorkerControlClient;
-import io.berth.metrics.HttpServers;
 import io.berth.placement.view.ClusterDirectory;
 import io.berth.schemas.protocol.WorkerState;
+import io.berth.testing.HttpServers;
 import io.berth.transport.FreePorts;
 import io.berth.wire.KeyFile;
 import io.berth.wire.NodeProof;
@@ -69,6 +69,7 @@ class WorkerControlTest {
                                     waiting.add(answer);
                                     return answer;
                                 }),
+                null,
                 log::add);
     }
 

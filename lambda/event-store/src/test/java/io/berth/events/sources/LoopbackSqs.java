@@ -3,7 +3,7 @@ package io.berth.events.sources;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.berth.events.Broker;
-import io.berth.metrics.HttpServers;
+import io.berth.testing.HttpServers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;

@@ -2,13 +2,6 @@ package io.berth.worker.control;
 
 import io.berth.concurrent.Await;
 import io.berth.tls.IssuedCertificate;
-import io.berth.tls.TlsClient;
-import io.netty.channel.ChannelPipeline;
-import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.IdentityCipherSuiteFilter;
-import io.netty.handler.ssl.JdkSslContext;
-import io.netty.handler.ssl.OptionalSslHandler;
-import io.netty.handler.ssl.SslHandler;
 import java.time.Duration;
 
 /** TLS on a worker's control port. Thread-safe. */
@@ -32,30 +25,16 @@ public final class ControlTls implements AutoCloseable {
         return keeper.current();
     }
 
-    /** Lets a new connection start TLS, if there is a certificate. May block. */
-    void addTo(final ChannelPipeline pipeline) {
+    /** Like {@link #certificate}, for a connection that starts TLS. May block. */
+    IssuedCertificate awaitCertificate() {
         if (isRequired) {
             Await.until(FIRST_CERTIFICATE, () -> keeper.current() != null);
         }
-        final IssuedCertificate certificate = keeper.current();
-        if (certificate != null) {
-            pipeline.addFirst(
-                    new OptionalSslHandler(
-                            new JdkSslContext(
-                                    certificate.context(),
-                                    false,
-                                    null,
-                                    IdentityCipherSuiteFilter.INSTANCE,
-                                    null,
-                                    ClientAuth.NONE,
-                                    new String[] {TlsClient.PROTOCOL},
-                                    false)));
-        }
+        return keeper.current();
     }
 
-    /** Whether requests on this connection may be served. */
-    boolean admits(final ChannelPipeline pipeline) {
-        return !isRequired || pipeline.get(SslHandler.class) != null;
+    boolean isRequired() {
+        return isRequired;
     }
 
     @Override

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 @FunctionalInterface
 public interface WorkerRoute {
     /**
-     * Handles a query on the service's only thread, so it must not block.
+     * Handles a query while all other queries wait, so it must not block.
      *
      * @param question at most 16 KiB.
      * @return the response, whose bytes are not copied. Any thread may complete it at any time; it

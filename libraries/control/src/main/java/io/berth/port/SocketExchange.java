@@ -1,9 +1,11 @@
-package io.berth.tls;
+package io.berth.port;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpContext;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpPrincipal;
+import io.berth.tls.IssuedCertificate;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,13 +16,14 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 
 /**
  * One request on a blocking connection. It reads only the HTTP/1.1 that control clients send, in
- * which a body has a stated length. Single-threaded.
+ * which a body has a stated length. One thread uses it at a time.
  */
 final class SocketExchange extends HttpExchange {
     private static final int MAX_HEAD_BYTES = 32 << 10;
@@ -51,6 +54,9 @@ final class SocketExchange extends HttpExchange {
     private int status = -1;
     private boolean isChunked;
     private boolean isComplete;
+
+    /** Null unless the response is deferred. */
+    private HttpHandler responder;
 
     /** Reads the request up to its body. {@code shown} is null for clear text. */
     SocketExchange(
@@ -119,14 +125,35 @@ final class SocketExchange extends HttpExchange {
         return shown;
     }
 
-    /** Ends the response, and returns whether the connection can carry another request. */
-    boolean finish() throws IOException {
+    void defer(final CompletableFuture<?> awaited, final HttpHandler then) throws IOException {
+        requestBody.skip(unread);
+        responder = then;
+        connection.awaited(awaited);
+    }
+
+    boolean isDeferred() {
+        return responder != null;
+    }
+
+    void resume() throws IOException {
+        final HttpHandler then = responder;
+        responder = null;
+        connection.awaited(null);
+        then.handle(this);
+    }
+
+    /** Ends the response, and returns the connection's next request, or null if it has none. */
+    SocketExchange next() throws IOException {
         close();
         requestBody.skip(unread);
-        return isComplete
-                && !isLast
-                && !responseHeaders.containsKey("Connection")
-                && !"close".equalsIgnoreCase(requestHeaders.getFirst("Connection"));
+        final boolean isKeptAlive =
+                isComplete
+                        && !isLast
+                        && !responseHeaders.containsKey("Connection")
+                        && !"close".equalsIgnoreCase(requestHeaders.getFirst("Connection"));
+        return isKeptAlive && connection.awaitRequest(in)
+                ? new SocketExchange(connection, in, out, shown)
+                : null;
     }
 
     @Override

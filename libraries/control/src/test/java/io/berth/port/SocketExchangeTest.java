@@ -1,4 +1,4 @@
-package io.berth.tls;
+package io.berth.port;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,16 +1,17 @@
-package io.berth.tls;
+package io.berth.port;
 
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;
 
-/**
- * An accepted connection with the timeouts of a plain control port. Only closing is thread-safe.
- */
+/** An accepted connection with the timeouts of a control port. Only closing is thread-safe. */
 final class TimedSocket implements AutoCloseable {
     private static final Duration REQUEST = Duration.ofSeconds(10);
     private static final Duration IDLE = Duration.ofSeconds(30);
@@ -19,10 +20,19 @@ final class TimedSocket implements AutoCloseable {
     private static final int PIECE = 64 << 10;
 
     private final Socket socket;
+    private final Duration stall;
     private volatile long deadlineNs;
 
+    /** What a deferred response waits for, during which no thread uses the socket; or null. */
+    private volatile CompletableFuture<?> awaited;
+
     TimedSocket(final Socket socket) {
+        this(socket, STALL);
+    }
+
+    TimedSocket(final Socket socket, final Duration stall) {
         this.socket = socket;
+        this.stall = stall;
         allow(REQUEST);
     }
 
@@ -52,7 +62,7 @@ final class TimedSocket implements AutoCloseable {
                     throws IOException {
                 final long beforeNs = deadlineNs;
                 for (int done = 0; done < length; done += PIECE) {
-                    allow(STALL);
+                    allow(stall);
                     out.write(bytes, offset + done, Math.min(PIECE, length - done));
                 }
                 deadlineNs = beforeNs;
@@ -64,9 +74,33 @@ final class TimedSocket implements AutoCloseable {
         deadlineNs = System.nanoTime() + limit.toNanos();
     }
 
-    void closeIfLate() {
-        if (System.nanoTime() - deadlineNs > 0) {
+    CompletableFuture<?> awaited() {
+        return awaited;
+    }
+
+    synchronized void awaited(final CompletableFuture<?> future) {
+        awaited = future;
+    }
+
+    void closeIfLateOrLeft() {
+        if (System.nanoTime() - deadlineNs > 0 || hasLeft()) {
             close();
+        }
+    }
+
+    /** A client that waits for its response sends nothing, except to end TLS. */
+    private synchronized boolean hasLeft() {
+        if (awaited == null) {
+            return false;
+        }
+        try {
+            final SocketChannel channel = socket.getChannel();
+            channel.configureBlocking(false);
+            final int count = channel.read(ByteBuffer.allocate(1));
+            channel.configureBlocking(true);
+            return count != 0;
+        } catch (final IOException broken) {
+            return true;
         }
     }
 
@@ -74,5 +108,9 @@ final class TimedSocket implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.quietClose(socket);
+        final CompletableFuture<?> abandoned = awaited;
+        if (abandoned != null) {
+            abandoned.cancel(false);
+        }
     }
 }
