@@ -21,6 +21,7 @@ import io.berth.errors.UserError;
 import io.berth.packaging.ImageConfig;
 import io.berth.routes.Site;
 import io.berth.routes.SiteJson;
+import io.berth.routes.migration.StoredSites;
 import io.berth.templates.FunctionSpec;
 import io.berth.templates.LayerSpec;
 import io.berth.templates.MappingSpec;
@@ -117,7 +118,7 @@ public final class ReleaseFile {
         @Override
         public Site deserialize(final JsonParser json, final DeserializationContext context)
                 throws IOException {
-            return SiteJson.parse(context.readValue(json, ObjectNode.class));
+            return StoredSites.read(context.readValue(json, ObjectNode.class));
         }
     }
 

@@ -8,6 +8,7 @@ import io.berth.code.Manifest;
 import io.berth.json.Json;
 import io.berth.routes.Site;
 import io.berth.routes.SiteJson;
+import io.berth.routes.migration.StoredSites;
 import io.berth.storage.Sha256;
 import java.io.IOException;
 import java.time.Duration;
@@ -161,7 +162,7 @@ public final class SiteCatalog {
         if (file == null) {
             final byte[] bytes = storage.get(tenant, digest);
             try {
-                file = new Parsed(SiteJson.parse(Json.objectOf(bytes)), bytes.length);
+                file = new Parsed(StoredSites.read(Json.objectOf(bytes)), bytes.length);
             } catch (final IllegalArgumentException ex) {
                 file = new Parsed(null, 0);
             }

@@ -1,6 +1,5 @@
 package io.berth.routes;
 
-import java.util.List;
 import java.util.Locale;
 
 /** The kind of API in API Gateway whose rules match a site's routes. */
@@ -19,25 +18,6 @@ public enum ApiKind {
             case "http" -> HTTP;
             default -> UNKNOWN;
         };
-    }
-
-    /**
-     * Returns the kind of a site that records none. It is never {@link #HTTP}: release 0.3 applied
-     * the rules of REST APIs to all sites, and an upgrade must not open what those rules protected.
-     */
-    static ApiKind inferredFrom(final Site.Stage stage, final List<HttpRoute> routes) {
-        final boolean hasRestFeature =
-                !stage.binaryTypes().isEmpty()
-                        || routes.stream().anyMatch(ApiKind::hasTokenAuthorizer);
-        return hasRestFeature
-                        && routes.stream().allMatch(route -> route.format() == PayloadFormat.V1)
-                ? REST
-                : UNKNOWN;
-    }
-
-    private static boolean hasTokenAuthorizer(final HttpRoute route) {
-        return route.authorizer() instanceof final Authorizer.Lambda lambda
-                && lambda.style() == Authorizer.Style.TOKEN;
     }
 
     @Override

@@ -108,18 +108,10 @@ public sealed interface Authorizer {
             implements Authorizer {
         public static final int MAX_VALUES = 50;
 
-        /** Why a route that {@link #lacksAudience} is closed, and what opens it. */
-        public static final String WITHOUT_AUDIENCE =
-                "its Cognito authorizer has another issuer and no audience: run 'berth deploy --parameter AUTHORIZER.Audience=CLIENT'";
-
         private static final Pattern AUDIENCE = Pattern.compile("\\P{Cc}{1,1024}");
 
         /** What OAuth allows, which also fits into the header WWW-Authenticate. */
         private static final Pattern SCOPE = Pattern.compile("[!-~&&[^\"\\\\]]{1,256}");
-
-        private static final Pattern USER_POOL =
-                Pattern.compile(
-                        "https://(issuer-)?cognito-idp\\.[a-z0-9-]+\\.amazonaws\\.com(\\.cn)?/[\\w-]+");
 
         /** The authorizer of API Gateway whose events and refusals apply. */
         public enum Kind {
@@ -134,8 +126,12 @@ public sealed interface Authorizer {
             audiences = audiences.stream().map(String::strip).distinct().toList();
             scopes = scopes.stream().map(String::strip).distinct().toList();
             require(!issuers.isEmpty(), "a JWT authorizer needs an issuer");
+            // Any provider but a user pool also signs tokens for other applications.
             require(
-                    kind == Kind.COGNITO || !audiences.isEmpty(),
+                    !audiences.isEmpty()
+                            || kind == Kind.COGNITO
+                                    && (!audiencePattern.isEmpty()
+                                            || issuers.stream().allMatch(Issuers::isUserPool)),
                     "a JWT authorizer needs an audience");
             require(
                     Stream.of(issuers, audiences, scopes).allMatch(all -> all.size() <= MAX_VALUES),
@@ -164,25 +160,13 @@ public sealed interface Authorizer {
             }
         }
 
-        /**
-         * Returns whether the route is closed, because it would accept the tokens that a provider
-         * other than a user pool signs for any application. Release 0.5 has stored such routes.
-         */
-        public boolean lacksAudience() {
-            return audiences.isEmpty()
-                    && audiencePattern.isEmpty()
-                    && !issuers.stream().allMatch(USER_POOL.asMatchPredicate());
-        }
-
         public Jwt withScopes(final List<String> others) {
             return new Jwt(kind, issuers, audiences, audiencePattern, others, source);
         }
 
         @Override
         public String toString() {
-            if (lacksAudience()) {
-                return new Closed(WITHOUT_AUDIENCE).toString();
-            }
+
             final String audience =
                     audiences.isEmpty()
                             ? audiencePattern.isEmpty()

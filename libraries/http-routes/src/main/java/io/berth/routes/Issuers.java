@@ -4,6 +4,7 @@ import io.berth.tls.SecureUrls;
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** The URLs of OpenID providers, as routes and the settings of front ends name them. */
 public final class Issuers {
@@ -12,7 +13,16 @@ public final class Issuers {
 
     public static final String DISCOVERY_PATH = "/.well-known/openid-configuration";
 
+    private static final Pattern USER_POOL =
+            Pattern.compile(
+                    "https://(issuer-)?cognito-idp\\.[a-z0-9-]+\\.amazonaws\\.com(\\.cn)?/[\\w-]+");
+
     private Issuers() {}
+
+    /** Returns whether a {@link #normalized} issuer is a user pool of Cognito. */
+    public static boolean isUserPool(final String issuer) {
+        return USER_POOL.matcher(issuer).matches();
+    }
 
     /**
      * Returns the form in which issuers are compared: without a trailing slash, a default port or

@@ -18,8 +18,7 @@ import java.util.regex.Pattern;
  * @param application the application whose template defines the site, or empty.
  * @param hosts custom host names, which are served only if an operator assigns them to the tenant.
  * @param api the kind of API whose rules match the routes.
- * @param region the region of the site's template, or empty if {@code berth routes} or release 0.3
- *     created the site.
+ * @param region the region of the site's template, or empty if it records none.
  */
 public record Site(
         String name,
@@ -93,14 +92,14 @@ public record Site(
         }
     }
 
-    /** Creates a site whose kind of API is not recorded. */
+    /** Creates a site that follows the rules of both kinds of API. */
     public Site(
             final String name,
             final String application,
             final List<String> hosts,
             final Stage stage,
             final List<HttpRoute> routes) {
-        this(name, application, hosts, stage, routes, ApiKind.inferredFrom(stage, routes), "");
+        this(name, application, hosts, stage, routes, ApiKind.UNKNOWN, "");
     }
 
     /** Returns a site without routes that belongs to no application. */

@@ -83,7 +83,6 @@ public final class SiteJson {
             return json;
         }
         if (authorizer instanceof final Authorizer.Jwt jwt) {
-            // Release 0.3 does not know these types, and therefore closes their routes.
             json.put(TYPE, jwt.kind().name())
                     .put("audiencePattern", jwt.audiencePattern())
                     .put("source", jwt.source().toString());
@@ -126,21 +125,15 @@ public final class SiteJson {
                         .toList();
         final Map<String, String> variables = new HashMap<>();
         json.path("variables").forEachEntry((name, value) -> variables.put(name, value.asText()));
-        final Site site =
-                new Site(
-                        json.path("name").asText(),
-                        json.path("application").asText(),
-                        texts(json.path("hosts")),
-                        new Site.Stage(
-                                json.path("stage").asText(),
-                                variables,
-                                texts(json.path("binaryTypes"))),
-                        routes);
-        // Release 0.3 ignores these fields, and omits them when it stores a site.
-        return json.has(API)
-                ? site.withApi(ApiKind.named(json.path(API).asText()))
-                        .withRegion(json.path(REGION).asText())
-                : site;
+        return new Site(
+                json.path("name").asText(),
+                json.path("application").asText(),
+                texts(json.path("hosts")),
+                new Site.Stage(
+                        json.path("stage").asText(), variables, texts(json.path("binaryTypes"))),
+                routes,
+                ApiKind.named(json.path(API).asText()),
+                json.path(REGION).asText());
     }
 
     private static KeySource sourceIn(final JsonNode route, final String field) {

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.routes.migration.StoredSites;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,15 +88,23 @@ class IssuersTest {
         "https://a.example, true"
     })
     void shouldLetOnlyAUserPoolDoWithoutAnAudience(final String issuer, final boolean isClosed) {
-        final Authorizer.Jwt pool =
+        final Authorizer pool =
                 new Authorizer.Jwt(
                         Authorizer.Jwt.Kind.COGNITO,
                         List.of(issuer),
-                        List.of(),
+                        List.of("web"),
                         "",
                         List.of(),
                         IdentitySource.AUTHORIZATION);
-        assertEquals(isClosed, pool.lacksAudience());
-        assertEquals(isClosed, pool.toString().startsWith("closed"));
+        final HttpRoute route = new HttpRoute("GET", "/", "f", PayloadFormat.V1, pool, null, false);
+        final ObjectNode stored = SiteJson.of(Site.empty("web").withRoutes(List.of(route)));
+        ((ObjectNode) stored.at("/authorizers/0")).putArray("audiences");
+
+        final Authorizer read = StoredSites.read(stored).routes().get(0).authorizer();
+        assertEquals(isClosed ? Authorizer.Closed.class : Authorizer.Jwt.class, read.getClass());
+        if (isClosed) {
+            assertThrows(IllegalArgumentException.class, () -> SiteJson.parse(stored));
+        }
+        assertEquals(isClosed, read.toString().contains("--parameter AUTHORIZER.Audience=CLIENT"));
     }
 }

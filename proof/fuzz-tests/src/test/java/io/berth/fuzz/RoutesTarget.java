@@ -13,6 +13,7 @@ import io.berth.routes.RequestPath;
 import io.berth.routes.RouteTree;
 import io.berth.routes.Site;
 import io.berth.routes.SiteJson;
+import io.berth.routes.migration.StoredSites;
 import java.util.List;
 
 /** A site as a tenant may store it, followed by a line with the path of a request. */
@@ -64,7 +65,7 @@ public final class RoutesTarget {
         final String[] parts = new String(input, UTF_8).split("\n", 2);
         final Site site;
         try {
-            site = SiteJson.parse(Json.objectOf(parts[0].getBytes(UTF_8)));
+            site = StoredSites.read(Json.objectOf(parts[0].getBytes(UTF_8)));
         } catch (final IllegalArgumentException refusal) {
             return;
         }

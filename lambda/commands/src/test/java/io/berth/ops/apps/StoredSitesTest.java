@@ -9,6 +9,7 @@ import io.berth.routes.RequestPath;
 import io.berth.routes.RouteTree;
 import io.berth.routes.Site;
 import io.berth.routes.SiteJson;
+import io.berth.routes.migration.StoredSites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ class StoredSitesTest {
     void shouldProtectStoredSitesWithoutADeployment() throws IOException {
         final List<String> outcomes = new ArrayList<>();
         for (final String stored : Files.readAllLines(FILES.resolve("sites.jsonl"))) {
-            outcomes.add(outcomesOf(SiteJson.parse(ReleaseFile.JSON.readTree(stored))));
+            outcomes.add(outcomesOf(StoredSites.read(ReleaseFile.JSON.readTree(stored))));
         }
         assertEquals(OUTCOMES, outcomes);
     }
@@ -54,7 +55,7 @@ class StoredSitesTest {
     @Test
     void shouldStoreTheSameBytesExceptForOneAddedField() throws IOException {
         for (final String stored : Files.readAllLines(FILES.resolve("sites.jsonl"))) {
-            final Site site = SiteJson.parse(ReleaseFile.JSON.readTree(stored));
+            final Site site = StoredSites.read(ReleaseFile.JSON.readTree(stored));
             assertEquals(ApiKind.UNKNOWN, site.contract());
             assertEquals(stored, SiteJson.of(site.withApi(ApiKind.HTTP)).without("api").toString());
         }

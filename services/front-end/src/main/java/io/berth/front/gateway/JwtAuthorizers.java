@@ -71,10 +71,6 @@ final class JwtAuthorizers {
 
     private static LambdaError errorOf(
             final TokenRefusal refusal, final Authorizer.Jwt authorizer) {
-        if (refusal == TokenRefusal.NO_AUDIENCE) {
-            return GatewayErrors.of(
-                    403, "This route is closed, because " + Authorizer.Jwt.WITHOUT_AUDIENCE);
-        }
         final boolean isCognito = authorizer.kind() == Authorizer.Jwt.Kind.COGNITO;
         final LambdaError error;
         if (isCognito && refusal == TokenRefusal.EXPIRED) {

@@ -13,7 +13,7 @@ public enum TokenRefusal {
     EXPIRED("the token has expired"),
     NOT_YET_VALID("the token is not valid yet"),
     AUDIENCE("the token does not have a valid audience"),
-    NO_AUDIENCE("the route has no audience"),
+
     TOKEN_USE("a route with scopes needs an access token, and any other an ID token"),
     SCOPE("the token has none of the expected scopes");
 

@@ -121,18 +121,6 @@ public final class TokenVerifier {
 
     private CompletableFuture<VerifiedToken> verify(
             final String tenant, final Authorizer.Jwt route, final String text) {
-        if (route.lacksAudience()) {
-            if (complaints.admits(tenant + ' ' + route.issuers())) {
-                log.accept(
-                        "a route of the tenant %s for the tokens of %s is closed, because %s"
-                                .formatted(
-                                        tenant,
-                                        String.join(" or ", route.issuers()),
-                                        Authorizer.Jwt.WITHOUT_AUDIENCE));
-            }
-            return CompletableFuture.failedFuture(
-                    new TokenRefusal.Thrown(TokenRefusal.NO_AUDIENCE));
-        }
         if (text.isEmpty()) {
             return CompletableFuture.failedFuture(new TokenRefusal.Thrown(TokenRefusal.MISSING));
         }

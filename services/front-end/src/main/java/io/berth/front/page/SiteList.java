@@ -77,9 +77,7 @@ record SiteList(List<SiteRow> sites) {
             return rowOf(route, "authorizer", lambda.function());
         }
         if (route.authorizer() instanceof final Authorizer.Jwt jwt) {
-            return jwt.lacksAudience()
-                    ? rowOf(route, "closed", Authorizer.Jwt.WITHOUT_AUDIENCE)
-                    : rowOf(route, "jwt", String.join(" or ", jwt.issuers()));
+            return rowOf(route, "jwt", String.join(" or ", jwt.issuers()));
         }
         if (route.authorizer() instanceof final Authorizer.Closed closed) {
             return rowOf(route, "closed", closed.reason());

@@ -25,9 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * What differs between REST APIs, HTTP APIs and the sites of release 0.3, whose kind is unknown.
- */
+/** What differs between REST APIs, HTTP APIs and sites whose kind is unknown. */
 class ApiContractsTest {
     private static final String HOST = "web.shop.localhost";
     private static final String ORIGIN = "Origin: https://b.test";

@@ -1,10 +1,10 @@
 package io.berth.front.host;
 
-import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.JWSObject;
@@ -26,6 +26,8 @@ import io.berth.routes.HttpRoute;
 import io.berth.routes.IdentitySource;
 import io.berth.routes.PayloadFormat;
 import io.berth.routes.Site;
+import io.berth.routes.SiteJson;
+import io.berth.routes.migration.StoredSites;
 import io.berth.tls.PemFile;
 import java.io.IOException;
 import java.net.URI;
@@ -337,14 +339,14 @@ class JwtAuthorizersTest {
 
     @Test
     void shouldCloseAStoredRouteThatWouldAcceptAnyAudienceOfAnotherProvider() throws IOException {
-        final String remedy = "berth deploy --parameter AUTHORIZER.Audience=CLIENT";
-        protect(PayloadFormat.V1, pool(""));
+        final HttpRoute route =
+                new HttpRoute("GET", "/a", "f", PayloadFormat.V1, pool(".+"), null, false);
+        final ObjectNode stored = SiteJson.of(Site.empty("web").withRoutes(List.of(route)));
+        ((ObjectNode) stored.at("/authorizers/0")).put("audiencePattern", "");
+        front.put("shop", StoredSites.read(stored));
 
-        assertHas(ask(provider.token("")).summary(), "403", remedy);
-        assertHas(front.ask("GET /a", "").summary(), "403", remedy);
-
+        assertEquals(403, ask(provider.token("")).status());
+        assertEquals(403, front.ask("GET /a", "").status());
         assertEquals(List.of(), front.calls);
-        assertEquals(1, log.size(), log::toString);
-        assertHas(log.get(0), "shop", provider.issuer, remedy);
     }
 }

@@ -1,0 +1,2 @@
+/** Reads the sites that earlier releases have stored. */
+package io.berth.routes.migration;
