@@ -6,9 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** A template with a queue deploys as in release 0.3 where the cluster cannot create the queue. */
 class QueuesWithoutStoreTest {
@@ -29,16 +28,12 @@ class QueuesWithoutStoreTest {
                         .formatted(variables));
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "false, and then an SQS broker with 'berth brokers add NAME --sqs URL'",
-        "true, the event store creates queues from feature level 4"
-    })
-    void shouldLeaveTheQueueOutAndAskForItsValues(final boolean hasOldStore, final String remedy)
-            throws IOException {
+    @Test
+    void shouldLeaveTheQueueOutAndAskForItsValues() throws IOException {
+        final String remedy = "and then an SQS broker with 'berth brokers add NAME --sqs URL'";
         MemoryCluster.writeCode(directory);
         try (MemoryCluster cluster = new MemoryCluster(3)) {
-            cluster.hasEventStore = hasOldStore;
+            cluster.hasEventStore = false;
             final String unused = cluster.berth(DEPLOY, template("")).ok().out();
             assertTrue(unused.contains(remedy), unused);
 

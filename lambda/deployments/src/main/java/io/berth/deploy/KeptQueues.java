@@ -21,9 +21,6 @@ public final class KeptQueues {
     public static void delete(final AppCluster cluster, final String name, final String region)
             throws IOException {
         final SourceClient sources = cluster.events.sources();
-        if (!sources.managesQueues(cluster.tenant)) {
-            throw new Failure("the event store deletes queues from feature level 4");
-        }
         final List<BrokerQueueState> found =
                 sources.brokers(cluster.tenant).stream()
                         .filter(broker -> broker.kind() == Broker.Kind.SQS)

@@ -85,20 +85,6 @@ final class MappingChanges {
                                 System.currentTimeMillis())
                         .withFilters(spec.filters());
         checkFilters(wanted);
-        if (cluster != null
-                && !spec.filters().isEmpty()
-                && cluster.events.sources().level(cluster.tenant) < Mapping.FILTER_LEVEL) {
-            if (live.stream().map(Mapping::id).anyMatch(wanted.id()::equals)) {
-                throw new IllegalArgumentException(
-                        "it would run without its filters, which need feature level 4: finish the upgrade first");
-            }
-            // Release 0.3 deployed the rest of such a template.
-            plan.leaveOut(
-                    spec.position(),
-                    resource,
-                    "its filters need feature level 4: deploy again after the upgrade");
-            return;
-        }
         final Mapping now =
                 live.stream().filter(one -> one.id().equals(wanted.id())).findFirst().orElse(null);
         if (now != null) {
@@ -116,7 +102,7 @@ final class MappingChanges {
                             .name(
                                     "recursive loops through the queue are now stopped",
                                     false,
-                                    startsToDetectLoops(now, wanted))
+                                    wanted.detectsLoops() && !now.detectsLoops())
                             .value("enabled", now.enabled(), wanted.enabled()),
                     () ->
                             require(
@@ -160,12 +146,6 @@ final class MappingChanges {
                         "it is declared twice with different filters: declare it once, with all patterns");
             }
         }
-    }
-
-    private boolean startsToDetectLoops(final Mapping now, final Mapping wanted) {
-        return wanted.detectsLoops()
-                && !now.detectsLoops()
-                && cluster.events.sources().level(cluster.tenant) >= wanted.level();
     }
 
     private void delete(final Mapping mapping) {

@@ -51,10 +51,7 @@ public final class QueueBrokers implements Function<String, QueueBroker> {
                                 : "the tenant has no SQS broker to create it on: an operator adds one with "
                                         + command);
             }
-            return sources.managesQueues(cluster.tenant)
-                    ? QueueBroker.at(broker.address())
-                    : QueueBroker.none(
-                            "the event store creates queues from feature level 4: deploy again after the upgrade");
+            return QueueBroker.at(broker.address());
         } catch (final EventStoreException ex) {
             return QueueBroker.none(
                     ex.outcome() == Outcome.NO_STORE

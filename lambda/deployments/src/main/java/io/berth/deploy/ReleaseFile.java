@@ -92,7 +92,7 @@ public final class ReleaseFile {
         String version();
     }
 
-    /** Jackson omits the values that equal this, so that a release of 0.3 keeps its stored form. */
+    /** Jackson omits the values that equal this, so that stored releases keep their form. */
     private static final class DefaultRegion {
         @Override
         public boolean equals(final Object region) {

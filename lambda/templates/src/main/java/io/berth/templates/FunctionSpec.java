@@ -21,7 +21,7 @@ import java.util.Map;
  * @param reservedConcurrency null if none is reserved.
  * @param invokeConfigs the settings for asynchronous calls of the function or its aliases.
  * @param deadLetterTarget the ARN of a queue for failed events, or empty.
- * @param region the application's region. Null, as in what release 0.3 stored, means the default.
+ * @param region the application's region. Null means the default.
  * @param imageConfig null unless the function has an image. Its runtime is then {@code image}.
  * @param isolatesTenantIds whether it is in Lambda's tenant isolation mode.
  * @param isRetained whether it stays in the cluster when its application no longer has it.

@@ -19,10 +19,10 @@ import io.berth.front.figures.HttpFigures;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
  * Keeps one request open at the leader, which brings changed access keys and hosts, an operator's
@@ -124,11 +124,8 @@ final class LeaderFeed implements AutoCloseable {
 
     private void poll() throws IOException {
         final LeaderContact contact = cluster.calls().leaderContact();
-        if (contact.cellEpoch() == 0 && !cluster.calls().isAnswered()) {
+        if (contact.cellEpoch() == 0 && (keys != null || !cluster.calls().isAnswered())) {
             throw new IOException(HealthRoutes.NO_LEADER);
-        }
-        if (contact.cellEpoch() == 0 && keys != null) {
-            throw new IOException("they need feature level 4: see 'berth cluster status'");
         }
         final FrontEndUpdate update =
                 ask(
@@ -173,31 +170,19 @@ final class LeaderFeed implements AutoCloseable {
     private FrontEndUpdate ask(final FrontEndPoll poll) throws IOException {
         final byte[] body = ControlJson.write(poll);
         final Map<String, IOException> failed = new TreeMap<>();
-        return nodes.first(node -> ask(node, body), failed)
-                .orElseThrow(
-                        () ->
-                                failed.values().stream()
-                                        .filter(
-                                                ex ->
-                                                        ControlException.is(
-                                                                ex, ControlException.REFUSED))
-                                        .findFirst()
-                                        .orElseGet(
-                                                () ->
-                                                        new IOException(
-                                                                failed.entrySet().stream()
-                                                                        .map(
-                                                                                node ->
-                                                                                        node
-                                                                                                        .getKey()
-                                                                                                + ": "
-                                                                                                + Errors
-                                                                                                        .reason(
-                                                                                                                node
-                                                                                                                        .getValue()))
-                                                                        .collect(
-                                                                                Collectors.joining(
-                                                                                        "; ")))));
+        return nodes.first(node -> ask(node, body), failed).orElseThrow(() -> reasonOf(failed));
+    }
+
+    /** A refusal says more than the failures of the nodes that do not lead. */
+    private static IOException reasonOf(final Map<String, IOException> failed) {
+        final StringJoiner all = new StringJoiner("; ");
+        for (final Map.Entry<String, IOException> node : failed.entrySet()) {
+            if (ControlException.is(node.getValue(), ControlException.REFUSED)) {
+                return node.getValue();
+            }
+            all.add(node.getKey() + ": " + Errors.reason(node.getValue()));
+        }
+        return new IOException(all.toString());
     }
 
     private FrontEndUpdate ask(final ControlChannel node, final byte[] body) throws IOException {

@@ -155,7 +155,7 @@ final class Configuration {
         if (memoryMb != null) {
             definition.settings = settings().with(s -> s.memoryMb = memoryMb);
         }
-        // Release 0.3 stores even an empty description, and both must write the same manifest.
+        // Front ends of every release must write the same manifest, which has this field.
         if (input.has("Description")) {
             definition.fields.put("Description", "");
         }

@@ -45,7 +45,7 @@ final class OptionFields {
         }
     }
 
-    /** Warns of a level that Lambda would refuse, because release 0.2 accepted it. */
+    /** Only warns of a level that Lambda would refuse. */
     private static String level(
             final Input logging,
             final String field,

@@ -55,14 +55,12 @@ public final class ClusterLogs implements Function<LogScan, LogSlice> {
                 throw LambdaError.denied(
                         "This front end's key is not an owner of the tenant: an operator can grant that with 'berth keys add'.");
             }
-            // A node of an earlier release responds with the same status, for the route.
             throw refusal.getMessage().startsWith("no function ")
                     ? LambdaError.notFound(
                             "The specified log group does not exist: there is "
                                     + refusal.getMessage()
                                     + ".")
-                    : LogsErrors.unavailable(
-                            "The cluster's nodes are too old to serve CloudWatch Logs: upgrade them, or use 'berth logs'.");
+                    : LogsErrors.unavailable("The cluster cannot read the logs now: try again.");
         } catch (final IOException ex) {
             throw LogsErrors.unavailable(
                     "The cluster does not respond: it is too busy, or can't be reached over TCP.");

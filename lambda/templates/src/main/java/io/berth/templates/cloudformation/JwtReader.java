@@ -15,8 +15,7 @@ import java.util.stream.Stream;
  * Reads one JWT or Cognito authorizer. The parameters {@code NAME.Issuer} and {@code NAME.Audience}
  * replace what the template says.
  *
- * <p>A missing or invalid value closes the authorizer's routes, but never stops a deployment,
- * because release 0.3 deployed such templates without reading these values.
+ * <p>A missing or invalid value closes the authorizer's routes, but never stops a deployment.
  */
 final class JwtReader {
     private static final Pattern USER_POOL =

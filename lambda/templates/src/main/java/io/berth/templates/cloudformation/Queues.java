@@ -143,7 +143,7 @@ final class Queues {
                 if (isRequired) {
                     throw invalid;
                 }
-                // Release 0.3 deployed the rest of such a template.
+                // The rest of the template works without it.
                 queue.leaveOut(invalid.getMessage());
             }
         }

@@ -29,7 +29,7 @@ final class PythonPlugin {
     private final Node settings;
     private final boolean hasLayer;
 
-    /** A parameter with the layer's name replaces the layer, as it had to in release 0.4. */
+    /** A parameter with the layer's name replaces the layer. */
     PythonPlugin(final Service service, final Plugins plugins, final Set<String> parameters) {
         this.service = service;
         isListed = plugins.has("python-requirements");

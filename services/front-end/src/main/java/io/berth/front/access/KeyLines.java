@@ -22,8 +22,7 @@ import java.util.regex.Pattern;
  * Parses and formats the lines of an access key file. Each line is parsed separately, so an invalid
  * line grants nothing and does not affect other lines.
  *
- * <p>A restricted key's line starts with {@code !restricted(…)}. Berth 0.2 treats such a line as a
- * comment, so it can still load the file but ignores that key.
+ * <p>A restricted key's line starts with {@code !restricted(…)}.
  */
 final class KeyLines {
     private static final Pattern ID = Pattern.compile("[\\w-]{1,128}");

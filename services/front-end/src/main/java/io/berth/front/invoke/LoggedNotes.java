@@ -62,7 +62,7 @@ public final class LoggedNotes implements CallNotes {
         try {
             nodes.ask(LogNote.PATH, Json.bytes(note), 2 * LogNote.LIMIT_MS);
         } catch (final IOException ignored) {
-            // The nodes are unreachable or older; the front end's log has to do.
+            // The nodes are unreachable; the front end's log has to do.
         }
     }
 }

@@ -83,16 +83,6 @@ public final class RecursionGuard implements Invoker {
                     "A recursive loop was stopped at %s: %s. %s"
                             .formatted(call.function().arn(), LOOP, REMEDY));
         }
-        if (policy == Recursion.LEGACY) {
-            notes.add(
-                    call,
-                    null,
-                    "warning: "
-                            + LOOP
-                            + ". The loop continues only because the code was deployed with Berth"
-                            + " 0.2 or older; new code will be stopped. "
-                            + REMEDY);
-        }
         // The other functions in the loop are held to their own settings.
         return trace.handOver();
     }

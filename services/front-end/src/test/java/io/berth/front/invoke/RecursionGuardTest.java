@@ -112,13 +112,6 @@ class RecursionGuardTest implements Invoker {
     }
 
     @Test
-    void shouldOnlyWarnALegacyFunction() {
-        settings.put("f", Recursion.LEGACY);
-        assertEquals(ENDLESS, loop(guard::invoke, "f"));
-        assertTrue(notes.get(0).startsWith("warning: "), notes.toString());
-    }
-
-    @Test
     void shouldStopALoopThatOnlyOneOfItsFunctionsAllows() {
         settings.putAll(Map.of("allows", Recursion.ALLOW, "other", Recursion.TERMINATE));
         assertTrue(loop(guard::invoke, "allows", "other") < ENDLESS);
