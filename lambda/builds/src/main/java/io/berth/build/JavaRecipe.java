@@ -1,6 +1,7 @@
 package io.berth.build;
 
 import io.berth.code.FileTrees;
+import io.berth.code.FunctionRuntime;
 import io.berth.templates.SourceTimes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +32,9 @@ public abstract class JavaRecipe extends BuildRecipe {
     private static final Pattern SOURCE =
             Pattern.compile(
                     "(?s).*/(src/main(/.*)?|pom\\.xml|gradle\\.properties|[^/]*\\.(gradle(\\.kts)?|versions\\.toml))");
+
+    /** The version for a function that names none, which every worker has. */
+    private static final int DEFAULT_VERSION = 17;
 
     final Path project;
 
@@ -177,7 +181,7 @@ public abstract class JavaRecipe extends BuildRecipe {
 
     @Override
     final Product run(final BuildWorkspace workspace) throws IOException {
-        final Optional<Path> jdk = Jdks.oldestFor(request.version(), workspace.tools);
+        final Optional<Path> jdk = oldestJdkFor(request.version(), workspace.tools);
         if (jdk.isEmpty()) {
             workspace.tools.say(
                     "no JDK for %s was found, so the build may fail: set JAVA_HOME to one"
@@ -193,7 +197,7 @@ public abstract class JavaRecipe extends BuildRecipe {
             }
             runTool(
                     workspace,
-                    Jdks.oldestFor(String.valueOf(TOOL_VERSION), workspace.tools),
+                    oldestJdkFor(String.valueOf(TOOL_VERSION), workspace.tools),
                     List.of(releaseOption() + request.version()));
         }
         if (!namesArtifact()) {
@@ -235,5 +239,48 @@ public abstract class JavaRecipe extends BuildRecipe {
                 }
             }
         }
+    }
+
+    /**
+     * Returns the oldest JDK that can compile for the version, because a project that names no
+     * release gets class files for the JDK's own. Of equal ones, {@code JAVA_HOME} wins.
+     */
+    private static Optional<Path> oldestJdkFor(final String version, final Tools tools)
+            throws IOException {
+        final List<Path> homes = new ArrayList<>();
+        final String own = tools.environment().getOrDefault("JAVA_HOME", "");
+        if (!own.isEmpty()) {
+            homes.add(Path.of(own));
+        }
+        final Optional<Path> compiler = tools.find("javac");
+        if (compiler.isPresent()) {
+            homes.add(compiler.get().toRealPath().getParent().resolve("..").normalize());
+        }
+        homes.add(Path.of(System.getProperty("java.home")));
+        homes.addAll(FileTrees.list(Path.of("/usr/lib/jvm")).stream().sorted().toList());
+        final int wanted = version.isEmpty() ? DEFAULT_VERSION : Integer.parseInt(version);
+        Path best = null;
+        int bestVersion = Integer.MAX_VALUE;
+        for (final Path home : homes) {
+            final int found = versionOfJdk(home);
+            if (found >= wanted && found < bestVersion) {
+                best = home;
+                bestVersion = found;
+            }
+        }
+        return Optional.ofNullable(best);
+    }
+
+    private static int versionOfJdk(final Path home) throws IOException {
+        final String version =
+                SourceIndex.text(home.resolve("release"))
+                        .lines()
+                        .filter(line -> line.startsWith("JAVA_VERSION="))
+                        .map(FunctionRuntime.JAVA::versionIn)
+                        .findFirst()
+                        .orElse("");
+        return version.isEmpty() || !Files.isExecutable(home.resolve("bin/javac"))
+                ? 0
+                : Integer.parseInt(version);
     }
 }

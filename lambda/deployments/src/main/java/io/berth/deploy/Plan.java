@@ -1,13 +1,19 @@
 package io.berth.deploy;
 
 import io.berth.catalog.StoredSecret;
+import io.berth.events.EventStoreException;
+import io.berth.events.Outcome;
+import io.berth.events.Page;
+import io.berth.functions.LambdaCatalog;
 import io.berth.templates.Omission;
 import io.berth.templates.Position;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -136,7 +142,7 @@ public final class Plan {
     public void deleteOldVersions() throws IOException {
         final List<Change> old = aliases.stream().flatMap(AliasChanges::oldVersions).toList();
         if (!old.isEmpty()) {
-            CalledFunctions.of(this)
+            calledFunctions()
                     .ifPresent(
                             called ->
                                     old.stream()
@@ -275,5 +281,36 @@ public final class Plan {
                                 .formatted(application, command)
                         : "it is part of application %s: rename it in the template, deploy with another --name or --tenant, or remove it from that application"
                                 .formatted(owner));
+    }
+
+    /**
+     * Returns the qualified names that the tenant's routes, schedules and mappings call, now or
+     * after this plan, or nothing if the event store does not respond.
+     */
+    private Optional<Set<String>> calledFunctions() throws IOException {
+        final Set<String> names = new HashSet<>();
+        Stream.concat(cluster.sites.list(cluster.tenant).values().stream(), wanted.sites().stream())
+                .flatMap(site -> site.routes().stream())
+                .forEach(route -> names.addAll(route.functions()));
+        wanted.schedules().forEach(one -> names.add(one.target().qualifiedName()));
+        wanted.mappings().forEach(one -> names.add(one.target().qualifiedName()));
+        try {
+            Page.all(
+                            cursor ->
+                                    LambdaCatalog.of(cluster.catalog)
+                                            .events
+                                            .quick
+                                            .schedules(cluster.tenant, "", cursor, Page.MAX_ITEMS))
+                    .forEach(one -> names.add(one.schedule().target().qualifiedName()));
+            cluster.events
+                    .sources()
+                    .mappings(cluster.tenant)
+                    .forEach(one -> names.add(one.mapping().target().qualifiedName()));
+        } catch (final EventStoreException ex) {
+            if (ex.outcome() != Outcome.NO_STORE) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(names);
     }
 }

@@ -14,6 +14,7 @@ import io.berth.control.CertificateRequest;
 import io.berth.control.RotationWatch;
 import io.berth.control.SelfRestart;
 import io.berth.front.access.AccessLease;
+import io.berth.front.access.CertificateDirectory;
 import io.berth.front.access.ClusterAccessKeys;
 import io.berth.front.access.KeyAuthenticator;
 import io.berth.front.access.LoopbackAuthenticator;
@@ -40,6 +41,7 @@ import io.berth.front.lookup.OutageLog;
 import io.berth.front.page.DetailsRoute;
 import io.berth.front.page.HttpPage;
 import io.berth.front.page.PageRoutes;
+import io.berth.front.tls.ClusterCertificates;
 import io.berth.front.tls.HttpsCertificates;
 import io.berth.front.trace.SpanSender;
 import io.berth.front.trace.Tracer;
@@ -131,7 +133,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
             final SharedProcess process) {
         this.settings = settings;
         this.log = log;
-        certificates = CertificateSources.open(settings, nodes(), log);
+        certificates = openCertificates();
         accessLog = settings.accessLog() == null ? null : openAccessLog();
         tokens = new TokenVerifier(settings.jwt(), System::nanoTime, Clock.systemUTC(), log);
         final ClusterHandle handle = new ClusterHandle(settings.ingress(), settings.keyFile());
@@ -543,5 +545,37 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         CloseHelper.close(metrics);
         CloseHelper.close(accessLog);
         CloseHelper.close(spans);
+    }
+
+    private HttpsCertificates openCertificates() {
+        final ServerCertificate own =
+                settings.tlsCertificate() == null
+                        ? null
+                        : new ServerCertificate(
+                                settings.tlsCertificate(), settings.tlsKey(), Clock.systemUTC());
+        if (own != null) {
+            log.accept(own.toString());
+        }
+        return new HttpsCertificates(
+                own,
+                settings.tlsDirectory() == null
+                        ? null
+                        : new CertificateDirectory(settings.tlsDirectory(), Clock.systemUTC(), log),
+                settings.tls().issued() == null ? null : clusterCertificates(nodes()));
+    }
+
+    private ClusterCertificates clusterCertificates(final AnyNode nodes) {
+        try {
+            return new ClusterCertificates(
+                    settings.tls(),
+                    settings.address(),
+                    settings.hosts(),
+                    (names, tenant) ->
+                            CertificateRequest.send(nodes, ServerRole.FRONT_END, names, tenant),
+                    nodes.trust()::isOutdated,
+                    log);
+        } catch (final IOException unreadable) {
+            throw new ConfigurationException(unreadable.getMessage());
+        }
     }
 }

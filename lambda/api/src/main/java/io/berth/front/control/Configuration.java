@@ -1,6 +1,11 @@
 package io.berth.front.control;
 
+import static io.berth.functions.DeclaredOptions.APPLICATION_LEVEL;
+import static io.berth.functions.DeclaredOptions.ARCHITECTURES;
+import static io.berth.functions.DeclaredOptions.LOGGING;
 import static io.berth.functions.DeclaredOptions.RUNTIME;
+import static io.berth.functions.DeclaredOptions.STORAGE;
+import static io.berth.functions.DeclaredOptions.SYSTEM_LEVEL;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,6 +20,7 @@ import io.berth.client.FunctionSettings;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.FunctionSetting;
 import io.berth.code.Layer;
+import io.berth.code.LogSettings;
 import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
 import io.berth.front.http.LambdaError;
@@ -163,7 +169,7 @@ final class Configuration {
             input.setting(setting).ifPresent(value -> setting.set(definition.fields, value));
         }
         checkTenancy(input);
-        OptionFields.take(input, definition.options, warnings);
+        takeOptions(input, warnings);
         if (input.has(RUNTIME)) {
             final String given = input.text(RUNTIME, 64);
             definition.runtime = runtimeOf(given);
@@ -351,5 +357,59 @@ final class Configuration {
 
     static String date(final Instant time) {
         return DATE.format(time);
+    }
+
+    /** Sets the options that the request contains and leaves the others unchanged. */
+    private void takeOptions(final Input input, final Warnings warnings) {
+        final DeclaredOptions options = definition.options;
+        for (final String architecture : input.list(ARCHITECTURES, 1)) {
+            if (!DeclaredOptions.ARCHITECTURE_NAMES.contains(architecture)) {
+                throw Input.invalid(
+                        List.of(architecture),
+                        ARCHITECTURES,
+                        "satisfy constraint: [Member must satisfy enum value set: [x86_64, arm64], Member must not be null]");
+            }
+            options.set(draft -> draft.architecture = architecture);
+        }
+        final Integer tmpMb =
+                input.object(STORAGE).number("Size", SandboxOptions.DEFAULT_TMP_MB, 10_240);
+        if (tmpMb != null) {
+            options.set(draft -> draft.tmpMb = tmpMb);
+        }
+        if (input.has(LOGGING)) {
+            final Input given = input.object(LOGGING);
+            final boolean isJson = "JSON".equals(given.choice("LogFormat", "JSON", "Text"));
+            final LogSettings logging =
+                    new LogSettings(
+                            isJson,
+                            logLevel(given, APPLICATION_LEVEL, isJson, warnings),
+                            logLevel(given, SYSTEM_LEVEL, isJson, warnings),
+                            options.logGroup(Objects.toString(given.text("LogGroup", 512), "")));
+            options.set(draft -> draft.logging = logging);
+        }
+    }
+
+    /** Only warns of a level that Lambda would refuse. */
+    private static String logLevel(
+            final Input logging,
+            final String field,
+            final boolean isJson,
+            final Warnings warnings) {
+        if (!logging.isSet(field)) {
+            return "INFO";
+        }
+        if (!isJson) {
+            warnings.add(field + " has no effect unless LogFormat is JSON");
+            return "INFO";
+        }
+        final List<String> known =
+                field.equals(SYSTEM_LEVEL)
+                        ? DeclaredOptions.SYSTEM_LEVELS
+                        : DeclaredOptions.APPLICATION_LEVELS;
+        final String level = DeclaredOptions.level(logging.json().get(field), known);
+        if (!level.equalsIgnoreCase(logging.text(field, 5))) {
+            warnings.add(field + " is not one of " + known + ", so INFO is used");
+        }
+        return level;
     }
 }

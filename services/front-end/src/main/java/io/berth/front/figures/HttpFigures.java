@@ -183,6 +183,6 @@ public final class HttpFigures implements ResponseCounter {
     /** Adds metrics that name tenants, which only operators may see. */
     public synchronized void collect(final Samples samples) {
         advance();
-        all().forEach(one -> HttpMetrics.add(samples, one.name, one.version, one.total()));
+        all().forEach(one -> one.collect(samples));
     }
 }

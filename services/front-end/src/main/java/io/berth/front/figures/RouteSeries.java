@@ -10,6 +10,7 @@ import io.berth.control.requests.RouteActivity;
 import io.berth.control.requests.RouteName;
 import io.berth.front.http.CallEnding;
 import io.berth.front.http.Request;
+import io.berth.metrics.Samples;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -17,6 +18,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
  * The figures of one route and version. Any thread may {@link #count}, which only adds to counters.
@@ -30,6 +33,15 @@ final class RouteSeries {
     private static final int SERVER_ERRORS = CLIENT_ERRORS + 1;
     private static final int HTTP_ONLY_ERRORS = SERVER_ERRORS + 1;
     private static final int LATENCY_NS = HTTP_ONLY_ERRORS + 1;
+
+    /** Every second bucket from 1 ms to 16 s, because each one is a series in Prometheus. */
+    private static final int[] BUCKETS = {3, 5, 7, 9, 11, 13, 15, 17};
+
+    private static final double[] BOUNDS =
+            DoubleStream.concat(
+                            IntStream.of(BUCKETS).mapToDouble(one -> CallStats.boundNs(one) / 1e9),
+                            DoubleStream.of(Double.POSITIVE_INFINITY))
+                    .toArray();
 
     final RouteName name;
     final int version;
@@ -160,5 +172,44 @@ final class RouteSeries {
         failed.copyTo(all, version, nowNs);
         others.copyTo(all, version, nowNs);
         return all;
+    }
+
+    void collect(final Samples samples) {
+        final HttpStats total = total();
+        final String[] labels = {
+            "tenant", name.tenant(),
+            "site", name.site(),
+            "route", name.route(),
+            "function", name.function(),
+            "version", RouteActivity.nameOf(version)
+        };
+        samples.add(
+                "berth_http_requests_total",
+                "Requests for a route or function URL that were answered",
+                total.requests(),
+                labels);
+        samples.add(
+                "berth_http_client_errors_total",
+                "Responses with a 4xx status",
+                total.clientErrors(),
+                labels);
+        samples.add(
+                "berth_http_server_errors_total",
+                "Responses with a 5xx status, and streams that were cut off",
+                total.serverErrors(),
+                labels);
+        final long[] counts = new long[BOUNDS.length];
+        int index = 0;
+        for (int bucket = 0; bucket < CallStats.BUCKETS; bucket++) {
+            index += index < BUCKETS.length && bucket > BUCKETS[index] ? 1 : 0;
+            counts[index] += total.count(bucket);
+        }
+        samples.addHistogram(
+                "berth_http_latency_seconds",
+                "Time from the request headers to the response headers",
+                BOUNDS,
+                counts,
+                total.latencyNs() / 1e9,
+                labels);
     }
 }

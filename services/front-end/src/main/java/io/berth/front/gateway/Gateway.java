@@ -34,7 +34,7 @@ public final class Gateway {
 
     /** Returns the tenant whose shares a request uses, or throws a 404 if no route matches. */
     public static String tenantToCharge(final Request head, final ServedSite site) {
-        head.countUnder(site.names().unrouted());
+        head.countUnder(site.unrouted());
         final RequestPath path = new RequestPath(head.rawPath());
         if (site.cors().preflight(head, path) != null) {
             return site.tenant();
@@ -54,7 +54,7 @@ public final class Gateway {
         if (match == null) {
             throw GatewayErrors.notFound();
         }
-        request.countUnder(site.names().of(match.route()));
+        request.countUnder(site.names().get(match.route()));
         return match;
     }
 

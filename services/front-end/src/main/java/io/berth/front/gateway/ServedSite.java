@@ -2,18 +2,47 @@ package io.berth.front.gateway;
 
 import io.berth.aws.Arn;
 import io.berth.aws.FunctionName;
+import io.berth.control.requests.RouteName;
+import io.berth.routes.HttpRoute;
 import io.berth.routes.RouteTree;
 import io.berth.routes.Site;
+import java.util.IdentityHashMap;
+import java.util.Map;
 
-/** A tenant's site, prepared for serving. */
+/**
+ * A tenant's site, prepared for serving.
+ *
+ * @param names those under which requests are counted, by the identity of their route.
+ * @param unrouted the name for requests that match no route.
+ */
 public record ServedSite(
-        String tenant, Site site, RouteTree routes, SiteCors cors, RouteNames names) {
+        String tenant,
+        Site site,
+        RouteTree routes,
+        SiteCors cors,
+        Map<HttpRoute, RouteName> names,
+        RouteName unrouted) {
     public ServedSite(final String tenant, final Site site) {
         this(tenant, site, new RouteTree(site));
     }
 
     private ServedSite(final String tenant, final Site site, final RouteTree routes) {
-        this(tenant, site, routes, new SiteCors(site, routes), new RouteNames(tenant, site));
+        this(
+                tenant,
+                site,
+                routes,
+                new SiteCors(site, routes),
+                namesOf(tenant, site),
+                new RouteName(tenant, site.name(), RouteName.NO_ROUTE, ""));
+    }
+
+    private static Map<HttpRoute, RouteName> namesOf(final String tenant, final Site site) {
+        final Map<HttpRoute, RouteName> names = new IdentityHashMap<>();
+        for (final HttpRoute route : site.routes()) {
+            final String function = route.function().split(":", 2)[0];
+            names.put(route, new RouteName(tenant, site.name(), route.key(), function));
+        }
+        return names;
     }
 
     private String region() {

@@ -7,11 +7,14 @@ import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
+import io.berth.front.http.SetCookies;
 import io.berth.front.lookup.Lookups;
 import io.berth.front.url.UrlRoutes;
 import io.berth.routes.HostNames;
 import io.berth.wire.PayloadLimits;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Serves the hosts of sites and function URLs. */
 public final class HostRoutes {
@@ -20,7 +23,6 @@ public final class HostRoutes {
     private final Lookups<TenantHost, HostContent> contents;
     private final Gateway gateway;
     private final UrlRoutes urls;
-    private final Cookies cookies;
     private final boolean trustsCallers;
 
     /** {@code trustsCallers} is true without access keys, when all callers can use the API too. */
@@ -37,7 +39,6 @@ public final class HostRoutes {
         this.gateway = gateway;
         this.urls = urls;
         this.trustsCallers = trustsCallers;
-        cookies = new Cookies(hosts);
     }
 
     public void addTo(final Routes routes) {
@@ -129,8 +130,25 @@ public final class HostRoutes {
             final String tenant, final CompletableFuture<Response> answer) {
         return answer.thenApply(
                 response -> {
-                    cookies.confine(tenant, response);
+                    confineCookies(tenant, response);
                     return response;
                 });
+    }
+
+    /**
+     * Keeps a tenant's cookies away from other tenants' hosts. A cookie whose {@code Domain} is too
+     * wide loses that attribute, so browsers send it only to the host that set it.
+     */
+    private void confineCookies(final String tenant, final Response response) {
+        SetCookies.edit(response, "Domain", value -> mayHaveCookie(tenant, value) ? value : null);
+    }
+
+    /** Browsers decode more than plain names, so any other spelling could hide a wide domain. */
+    private boolean mayHaveCookie(final String tenant, final String value) {
+        final String domain = value.strip().toLowerCase(Locale.ROOT).replaceFirst("^\\.", "");
+        return domain.length() <= HostNames.MAX_HOST
+                && Stream.of(domain.split("\\.", -1)).allMatch(HostNames::isLabel)
+                && hosts.isOwn(tenant, domain)
+                && !hosts.coversOthers(tenant, domain);
     }
 }

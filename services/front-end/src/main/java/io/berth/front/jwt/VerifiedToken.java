@@ -1,14 +1,24 @@
 package io.berth.front.jwt;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jwt.JWTClaimsSet;
+import io.berth.json.Json;
 import io.berth.routes.Authorizer;
+import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.Collections;
 import java.util.Date;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +41,11 @@ public record VerifiedToken(
         String claimsJson) {
     /** A token is used right after it was issued, perhaps by a clock that is ahead of ours. */
     private static final long CLOCK_SKEW_MS = Duration.ofMinutes(1).toMillis();
+
+    private static final Set<String> TIMES = Set.of("exp", "iat", "nbf");
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss 'UTC' yyyy", Locale.US)
+                    .withZone(ZoneOffset.UTC);
 
     static VerifiedToken of(
             final SignedToken token,
@@ -55,7 +70,7 @@ public record VerifiedToken(
                         .distinct()
                         .toList(),
                 payload.get("token_use"),
-                ClaimsJson.of(payload, kind));
+                claimsForEvent(payload, kind));
     }
 
     private static Stream<String> texts(final Object claim) {
@@ -95,5 +110,56 @@ public record VerifiedToken(
         return !route.scopes().isEmpty() && Collections.disjoint(route.scopes(), scopes)
                 ? TokenRefusal.SCOPE
                 : null;
+    }
+
+    /** As in API Gateway, every value becomes a string. */
+    private static String claimsForEvent(
+            final Map<String, Object> claims, final Authorizer.Jwt.Kind kind) {
+        final ObjectNode json = Json.object();
+        new TreeMap<>(claims)
+                .forEach(
+                        (name, value) -> {
+                            if (value != null) {
+                                json.put(
+                                        name,
+                                        kind == Authorizer.Jwt.Kind.JWT
+                                                ? inHttpApi(value)
+                                                : inRestApi(name, value));
+                            }
+                        });
+        return json.toString();
+    }
+
+    /** A list becomes {@code [a b]}, and an object {@code map[key:value]}. */
+    private static String inHttpApi(final Object value) {
+        if (value instanceof final List<?> list) {
+            return list.stream()
+                    .map(VerifiedToken::inHttpApi)
+                    .collect(Collectors.joining(" ", "[", "]"));
+        }
+        if (value instanceof final Map<?, ?> map) {
+            return new TreeMap<>(map)
+                    .entrySet().stream()
+                            .map(entry -> entry.getKey() + ":" + inHttpApi(entry.getValue()))
+                            .collect(Collectors.joining(" ", "map[", "]"));
+        }
+        return value == null ? "<nil>" : scalar(value);
+    }
+
+    /** A list becomes {@code a,b}, an object stays JSON, and the token's times become dates. */
+    private static String inRestApi(final String name, final Object value) {
+        if (value instanceof final List<?> list) {
+            return list.stream().map(item -> inRestApi("", item)).collect(Collectors.joining(","));
+        }
+        if (value instanceof final Number seconds && TIMES.contains(name)) {
+            return TIME.format(Instant.ofEpochMilli(seconds.longValue() * 1_000));
+        }
+        return value instanceof Map ? Json.MAPPER.valueToTree(value).toString() : scalar(value);
+    }
+
+    private static String scalar(final Object value) {
+        return value instanceof final Double number && Double.isFinite(number)
+                ? BigDecimal.valueOf(number).stripTrailingZeros().toPlainString()
+                : String.valueOf(value);
     }
 }

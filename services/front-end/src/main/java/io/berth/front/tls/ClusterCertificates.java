@@ -8,9 +8,12 @@ import io.berth.front.host.TenantHost;
 import io.berth.tls.IssuedCertificate;
 import io.berth.tls.RenewalLog;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +37,10 @@ public final class ClusterCertificates implements AutoCloseable {
     private static final long PERIOD_MS = 1_000;
     private static final long HANDSHAKE_WAIT_S = 8;
     private static final int MAX_WAITING = 256;
+
+    /** The host's loopback, as the host and as a sandbox see it. */
+    private static final List<String> LOOPBACK =
+            List.of("127.0.0.1", "::1", "host.berth.internal", "169.254.100.2", "fd00::2");
 
     private final InetSocketAddress address;
     private final Hosts hosts;
@@ -161,7 +168,7 @@ public final class ClusterCertificates implements AutoCloseable {
         final HeldCertificate api = held.get(API);
         try {
             if (!isApiCurrent || isDue(api.issued())) {
-                apiLog.onIssued(hold(API, nodes.issue(ApiNames.of(address, hosts), "")));
+                apiLog.onIssued(hold(API, nodes.issue(apiNames(), "")));
                 isApiCurrent = true;
             }
         } catch (final IOException | RuntimeException failure) {
@@ -222,5 +229,24 @@ public final class ClusterCertificates implements AutoCloseable {
     @Override
     public void close() {
         renewer.close();
+    }
+
+    /** Lists the host names and addresses at which clients and functions reach the API. */
+    private List<String> apiNames() throws IOException {
+        final InetAddress bound = address.getAddress();
+        final List<String> names = new ArrayList<>(hosts.apiNames());
+        if (bound.isAnyLocalAddress()) {
+            NetworkInterface.networkInterfaces()
+                    .flatMap(NetworkInterface::inetAddresses)
+                    .filter(one -> !one.isLinkLocalAddress())
+                    .forEach(one -> names.add(one.getHostAddress()));
+        } else {
+            names.add(address.getHostString());
+            names.add(bound.getHostAddress());
+        }
+        if (bound.isAnyLocalAddress() || bound.isLoopbackAddress()) {
+            names.addAll(LOOPBACK);
+        }
+        return names.stream().map(name -> name.replaceFirst("%.*", "")).distinct().toList();
     }
 }

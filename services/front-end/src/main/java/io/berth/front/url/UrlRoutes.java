@@ -7,17 +7,37 @@ import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
+import io.berth.front.http.SetCookies;
 import io.berth.front.invoke.HttpInvocation;
 import io.berth.routes.ApiKind;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.Site;
 import io.berth.routes.UrlPermission;
 import io.berth.wire.PayloadLimits;
+import io.netty.util.AsciiString;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Serves function URLs. */
 public final class UrlRoutes {
+    /** The CSP that stops a function's web page from using the control plane on the same origin. */
+    private static final String SANDBOX =
+            "sandbox allow-scripts allow-forms allow-popups allow-modals allow-downloads";
+
+    /** With NEL, for example, a browser would report the addresses of other URLs to the tenant. */
+    private static final List<AsciiString> FOR_THE_ORIGIN =
+            Stream.of(
+                            "Service-Worker-Allowed",
+                            "Clear-Site-Data",
+                            "Strict-Transport-Security",
+                            "Alt-Svc",
+                            "NEL",
+                            "Report-To")
+                    .map(AsciiString::cached)
+                    .toList();
+
     private final UrlDirectory directory;
     private final HttpCalls calls;
 
@@ -77,7 +97,7 @@ public final class UrlRoutes {
         final String prefix = url.path();
         return settingsOf(url)
                 .thenCompose(settings -> answer(request, url, prefix, settings))
-                .thenApply(response -> SharedOrigin.confine(response, prefix));
+                .thenApply(response -> confine(response, prefix));
     }
 
     /** Serves a request for a URL. {@code prefix} is empty if it came to the URL's own host. */
@@ -136,5 +156,27 @@ public final class UrlRoutes {
                 Integration.FUNCTION_URL,
                 settings.isStreamed(),
                 () -> EventV2.of(request, context, true));
+    }
+
+    /**
+     * Limits a response's effects to its URL's path, on the origin that all tenants share. {@code
+     * prefix} is that path, without a trailing slash.
+     */
+    private static Response confine(final Response response, final String prefix) {
+        SetCookies.edit(response, "Domain", any -> null);
+        SetCookies.edit(response, "Path", path -> within(prefix, path.strip()));
+        FOR_THE_ORIGIN.forEach(response.headers()::remove);
+        return response.header("Content-Security-Policy", SANDBOX);
+    }
+
+    /** Without a valid path, browsers take that of the request. */
+    private static String within(final String prefix, final String path) {
+        if (!path.startsWith("/")) {
+            return null;
+        }
+        if (path.equals(prefix) || path.startsWith(prefix + '/')) {
+            return path;
+        }
+        return path.equals("/") ? prefix : prefix + path;
     }
 }
