@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -279,19 +278,6 @@ class ImageStatesTest {
         assertEquals(
                 List.of("Active Successful", registry.digest("one")),
                 List.of(state("f"), shown("f", "CodeSha256")));
-    }
-
-    @Test
-    void shouldNeedFeatureLevelFour() throws IOException {
-        cluster.close();
-        cluster = new MemoryCluster(3, registry.settings());
-
-        assertSays(400, "feature level 4", create("f", "one", ""));
-        assertSays(
-                2,
-                "feature level 4",
-                cluster.berth("functions create f --image", registry.export("one", directory)));
-        assertEquals(Map.of(), cluster.files);
     }
 
     @Test

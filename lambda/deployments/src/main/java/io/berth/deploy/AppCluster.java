@@ -5,9 +5,7 @@ import io.berth.catalog.Catalog;
 import io.berth.catalog.SecretCatalog;
 import io.berth.catalog.SiteCatalog;
 import io.berth.catalog.StoredFunction;
-import io.berth.catalog.TenantStorage;
 import io.berth.client.FunctionInfo;
-import io.berth.errors.Failure;
 import io.berth.events.EventClient;
 import io.berth.functions.LambdaCatalog;
 import io.berth.functions.LayerCatalog;
@@ -39,9 +37,6 @@ public final class AppCluster {
         secrets = new SecretCatalog(catalog, tenant);
         layers = new LayerCatalog(catalog.storage);
         sites = new SiteCatalog(catalog.storage, false);
-        if (!catalog.storage.hasDocuments()) {
-            throw new Failure(TenantStorage.needDocuments("applications"));
-        }
     }
 
     FunctionName nameOf(final String function) {

@@ -332,7 +332,7 @@ final class FunctionChanges {
                 .keys("tag", tags, spec.tags())
                 .name(
                         "recursion",
-                        live.recursion(() -> null) == StoredFunction.Recursion.ALLOW,
+                        live.recursion() == StoredFunction.Recursion.ALLOW,
                         spec.allowsRecursion());
     }
 

@@ -172,20 +172,12 @@ public final class EventClient {
 
     /** Returns CONFLICT if the name is in use with another token. The function need not exist. */
     public Outcome createSchedule(final Schedule schedule) {
-        return putSchedule(Operation.CREATE_SCHEDULE, schedule);
+        return change(Operation.CREATE_SCHEDULE, schedule);
     }
 
     /** Replaces a schedule, or returns NOT_FOUND. */
     public Outcome updateSchedule(final Schedule schedule) {
-        return putSchedule(Operation.UPDATE_SCHEDULE, schedule);
-    }
-
-    /** An older leader would ignore the components that it does not know. */
-    private Outcome putSchedule(final Operation operation, final Schedule schedule) {
-        if (schedule.provisions()) {
-            schedule.checkLevel(sources().level(schedule.target().tenant()));
-        }
-        return change(operation, schedule);
+        return change(Operation.UPDATE_SCHEDULE, schedule);
     }
 
     public Outcome deleteSchedule(final String tenant, final String group, final String name) {

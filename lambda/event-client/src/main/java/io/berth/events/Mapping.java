@@ -16,9 +16,8 @@ import java.util.UUID;
  * @param document what a front end stores for its API. The store does not read it.
  * @param filters event patterns in JSON. If there are any, the function gets only the records that
  *     match one.
- * @param level {@link #FILTER_LEVEL}, or 0 if it was saved by release 0.3 or below that feature
- *     level. Such a mapping has no filters and stops no recursive loops. As an update, it leaves
- *     both unchanged.
+ * @param level {@link #FILTER_LEVEL}, or 0 if it was saved below that feature level. Such a mapping
+ *     has no filters and stops no recursive loops. As an update, it leaves both unchanged.
  */
 public record Mapping(
         UUID id,
@@ -159,7 +158,7 @@ public record Mapping(
         }
     }
 
-    /** Creates a mapping as release 0.3 did; see {@link #withFilters}. */
+    /** Creates a mapping of level 0; see {@link #withFilters}. */
     public Mapping(
             final UUID id,
             final Target target,

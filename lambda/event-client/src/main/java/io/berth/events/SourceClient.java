@@ -1,10 +1,8 @@
 package io.berth.events;
 
-import io.berth.concurrent.Await;
 import io.berth.errors.Failure;
 import io.berth.events.wire.Cbor;
 import io.berth.events.wire.Operation;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,9 +13,6 @@ import java.util.UUID;
  * an owner's. It behaves like {@link EventClient}, which supplies it.
  */
 public final class SourceClient {
-    private static final int QUEUE_LEVEL = 4;
-    private static final Duration LEVEL_WAIT = Duration.ofSeconds(10);
-    private static final Duration LEVEL_POLL = Duration.ofMillis(250);
 
     /** The leader waits three seconds for a broker in each. */
     private static final int BROKER_ATTEMPTS = 4;
@@ -42,8 +37,7 @@ public final class SourceClient {
         if (broker.secrets().isEmpty()) {
             return store.change(Operation.PUT_BROKER, broker);
         }
-        // A new store refuses a login until it has raised its level.
-        Await.until(LEVEL_WAIT, LEVEL_POLL, () -> level("") >= Broker.SEALED_LEVEL);
+
         return store.changePrivately(Operation.PUT_BROKER, broker);
     }
 
@@ -81,24 +75,16 @@ public final class SourceClient {
      *     queue.
      */
     public Outcome createMapping(final Mapping mapping) {
-        checkFilters(mapping);
         return store.change(Operation.CREATE_MAPPING, mapping);
     }
 
     /** Replaces a mapping. Returns NOT_FOUND unless the mapping exists, and a new target too. */
     public Outcome updateMapping(final Mapping mapping) {
-        checkFilters(mapping);
         return store.change(Operation.UPDATE_MAPPING, mapping);
     }
 
     public Outcome deleteMapping(final String tenant, final UUID id) {
         return store.change(Operation.DELETE_MAPPING, id, "tenant", tenant);
-    }
-
-    /** Returns whether the store has the methods for queues, which release 0.3 lacks. */
-    public boolean managesQueues(final String tenant) {
-        // A new store that is busy may still be raising its level when it first responds.
-        return level(tenant) >= QUEUE_LEVEL || level(tenant) >= QUEUE_LEVEL;
     }
 
     /**
@@ -160,22 +146,6 @@ public final class SourceClient {
 
     /** Returns the store's feature level to an owner of the tenant. */
     public int level(final String tenant) {
-        try {
-            return Cbor.read(store.ask(Operation.LEVEL, null, "tenant", tenant), Integer.class);
-        } catch (final IllegalArgumentException olderMember) {
-            // This throws if the key was the real cause.
-            brokers(tenant);
-            return Mapping.FILTER_LEVEL - 1;
-        }
-    }
-
-    /**
-     * Throws {@link IllegalArgumentException} unless the store can apply the filters. Release 0.3
-     * would ignore them.
-     */
-    public void checkFilters(final Mapping mapping) {
-        if (!mapping.filters().isEmpty()) {
-            mapping.checkFilters(level(mapping.target().tenant()));
-        }
+        return Cbor.read(store.ask(Operation.LEVEL, null, "tenant", tenant), Integer.class);
     }
 }

@@ -171,13 +171,7 @@ final class StoreRequest {
     }
 
     private void onFailure(final Attempt attempt, final IOException failure) {
-        // Release 0.3 reports an unknown route only to an operator, and denies it to other keys.
-        if (request.startsWith(Operation.LEVEL.path())
-                && (ControlException.is(failure, ControlException.NOT_FOUND)
-                        || ControlException.is(failure, ControlException.REFUSED))) {
-            refusal = new ControlException(Operation.INVALID, "a member runs release 0.3");
-            return;
-        }
+
         if (request.startsWith(Operation.ACCEPT_WITH_TENANT_IDS.path())
                         && ControlException.is(failure, ControlException.NOT_FOUND)
                 || ControlException.is(failure, Operation.INVALID)

@@ -91,18 +91,6 @@ class StoreRequestTest {
     }
 
     @Test
-    void shouldRecogniseAMemberThatCannotReportItsLevel() throws IOException {
-        for (final int status : List.of(ControlException.NOT_FOUND, ControlException.REFUSED)) {
-            requestTo(() -> status);
-            final StoreRequest request = new StoreRequest(members, Operation.LEVEL.path(), null);
-            assertEquals(
-                    "a member runs release 0.3",
-                    assertThrows(IllegalArgumentException.class, () -> request.send(deadlineNs))
-                            .getMessage());
-        }
-    }
-
-    @Test
     void shouldNotSendALoginInClearText() throws IOException {
         final AtomicInteger received = new AtomicInteger();
         requestTo(

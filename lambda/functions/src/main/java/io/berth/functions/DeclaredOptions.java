@@ -8,7 +8,6 @@ import io.berth.code.LogSettings;
 import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
 import io.berth.json.Json;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -17,10 +16,6 @@ import java.util.function.Consumer;
 
 /**
  * Reads and changes the sandbox options of a function, for Lambda's API and the command line alike.
- *
- * <p>Release 0.2 stored some of them in a manifest attribute, without effect. Such a setting is
- * still shown, but takes effect only when it is set again or new code is deployed, because it could
- * stop the function. The attribute is kept up to date for front ends of that release.
  */
 public final class DeclaredOptions {
     /** The values of {@code Architectures}. */
@@ -42,7 +37,6 @@ public final class DeclaredOptions {
 
     private final String defaultGroup;
     private SandboxOptions declared;
-    private SandboxOptions effective;
 
     /**
      * @param function the function's name, with or without a version.
@@ -50,12 +44,7 @@ public final class DeclaredOptions {
      */
     public DeclaredOptions(final String function, final Manifest manifest) {
         defaultGroup = "/aws/lambda/" + function.split(":")[0];
-        effective = manifest == null ? SandboxOptions.DEFAULTS : manifest.options();
-        declared =
-                effective.isLegacy()
-                        ? withStored(
-                                effective, FunctionSetting.fieldsOf(manifest), manifest.runtime())
-                        : effective;
+        declared = manifest == null ? SandboxOptions.DEFAULTS : manifest.options();
     }
 
     /** Returns the options as the user last gave them. */
@@ -63,24 +52,19 @@ public final class DeclaredOptions {
         return declared;
     }
 
-    /** Sets options, which take effect even in a legacy function. */
     public void set(final Consumer<SandboxOptions.Draft> change) {
         declared = declared.with(change);
-        effective = effective.with(change);
     }
 
-    /** Ends the function's legacy state, so that all declared options take effect. */
-    public void deployNewCode() {
-        declared = declared.with(draft -> draft.isLegacy = false);
-        effective = declared;
-    }
-
-    /** Returns the manifest with these options. It is unchanged if no option has changed. */
+    /**
+     * Returns the manifest with these options. It is unchanged if no option has changed. Its
+     * attribute repeats them, without which equal code and settings would have another digest than
+     * in release 0.5.
+     */
     public Manifest applyTo(final Manifest manifest) {
         final FunctionRuntime runtime = manifest.runtime();
         final ObjectNode stored = FunctionSetting.fieldsOf(manifest);
-        final ObjectNode before =
-                fields(withStored(SandboxOptions.DEFAULTS, stored, runtime), runtime);
+        final ObjectNode before = fields(SandboxOptions.DEFAULTS, runtime).setAll(stored);
         final Map<String, String> attributes = new HashMap<>(manifest.attributes());
         for (final Map.Entry<String, JsonNode> field : fields(declared, runtime).properties()) {
             if (!field.getValue().equals(before.get(field.getKey()))) {
@@ -97,36 +81,7 @@ public final class DeclaredOptions {
                 manifest.handler(),
                 manifest.environment(),
                 attributes,
-                effective);
-    }
-
-    /** Returns what a user should know about a legacy function; nothing for any other. */
-    public List<String> warnings() {
-        if (!effective.isLegacy()) {
-            return List.of();
-        }
-        final List<String> warnings = new ArrayList<>();
-        warnings.add(
-                "the code was deployed with release 0.1 or 0.2, so the function keeps that release's behaviour wherever Lambda's could stop it; deploy the code again to end this");
-        final List<String> dormant = new ArrayList<>();
-        if (!declared.runtimeName().equals(effective.runtimeName())) {
-            dormant.add("runtime " + declared.runtimeName());
-        }
-        if (!declared.architecture().equals(effective.architecture())) {
-            dormant.add("architecture " + declared.architecture());
-        }
-        if (declared.tmpMb() != effective.tmpMb()) {
-            dormant.add("ephemeral storage");
-        }
-        if (!declared.logging().equals(effective.logging())) {
-            dormant.add("logging");
-        }
-        if (!dormant.isEmpty()) {
-            warnings.add(
-                    "these settings from release 0.2 have no effect until you set them again or deploy the code again: "
-                            + String.join(", ", dormant));
-        }
-        return warnings;
+                declared);
     }
 
     /** Returns a name from Lambda's API as {@link SandboxOptions} has it: empty for any version. */
@@ -161,36 +116,6 @@ public final class DeclaredOptions {
                     .put(SYSTEM_LEVEL, log.systemLevel());
         }
         return json;
-    }
-
-    /** Adds the settings in the attribute. Tenants can store anything, so none is trusted. */
-    private SandboxOptions withStored(
-            final SandboxOptions base, final ObjectNode stored, final FunctionRuntime runtime) {
-        final String name = stored.path(RUNTIME).asText();
-        final String architecture = stored.path(ARCHITECTURES).path(0).asText();
-        final int tmpMb = stored.path(STORAGE).path("Size").asInt();
-        final JsonNode logging = stored.path(LOGGING);
-        return base.with(
-                draft -> {
-                    // The command line of 0.2 changed the runtime without changing this name.
-                    if (name.startsWith(runtime.family())) {
-                        draft.runtimeName = runtimeName(name);
-                    }
-                    if (architecture.equals("arm64")) {
-                        draft.architecture = architecture;
-                    }
-                    if (tmpMb >= SandboxOptions.DEFAULT_TMP_MB && tmpMb <= 10_240) {
-                        draft.tmpMb = tmpMb;
-                    }
-                    if (logging.isObject()) {
-                        draft.logging =
-                                new LogSettings(
-                                        logging.path("LogFormat").asText().equals("JSON"),
-                                        level(logging.path(APPLICATION_LEVEL), APPLICATION_LEVELS),
-                                        level(logging.path(SYSTEM_LEVEL), SYSTEM_LEVELS),
-                                        logGroup(logging.path("LogGroup").asText()));
-                    }
-                });
     }
 
     /** Returns the level in upper case, or INFO if it is missing or not one of {@code known}. */

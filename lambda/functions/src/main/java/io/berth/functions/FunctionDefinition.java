@@ -102,7 +102,6 @@ public final class FunctionDefinition {
     public void upload(final Archive code) {
         upload = code;
         useStored(code.digest(), code.bytes());
-        options.deployNewCode();
     }
 
     /**
@@ -199,7 +198,7 @@ public final class FunctionDefinition {
      * Stores the code and the manifest on the nodes, and returns the settings to deploy at once.
      */
     public FunctionSettings store(final Catalog catalog, final Consumer<String> warnings) {
-        options.warnings().forEach(warnings);
+
         final Manifest manifest = FunctionFiles.access(this::manifest);
         requireNewSecrets(catalog, manifest);
         if (image != null) {

@@ -4,7 +4,6 @@ import io.berth.aws.FunctionName;
 import io.berth.catalog.Admin;
 import io.berth.catalog.Catalog;
 import io.berth.catalog.FunctionFiles;
-import io.berth.client.AdminClient;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.code.Manifest;
@@ -25,7 +24,7 @@ import java.util.stream.Stream;
 
 /** The container images of functions. Methods block and are thread-safe. */
 public final class ImageCatalog {
-    private static final int FEATURE_LEVEL = 4;
+
     private static final int TIMEOUT_MS = 5_000;
     private static final int LISTED_FUNCTIONS = 500;
     private static final int SEARCHED_FUNCTIONS = 16;
@@ -40,14 +39,6 @@ public final class ImageCatalog {
 
     ImageCatalog(final Catalog catalog) {
         this.catalog = catalog;
-    }
-
-    /** Refuses images while the cluster may have older nodes, which would delete their layers. */
-    public void requireFeatureLevel() {
-        if (catalog.admin.ask(AdminClient::featureLevel) < FEATURE_LEVEL) {
-            throw new UserError(
-                    "image functions need feature level 4: upgrade all nodes, run 'berth policy set --feature-level 4', and restart the nodes one by one");
-        }
     }
 
     /** Returns whether a function runs an image, without reading its manifest. */
@@ -151,7 +142,6 @@ public final class ImageCatalog {
     }
 
     void store(final String tenant, final StoredImage image) {
-        requireFeatureLevel();
         FunctionFiles.access(
                 () -> {
                     catalog.code.putImage(tenant, image.toBytes());

@@ -79,7 +79,6 @@ public final class LayerCatalog {
         }
         final List<LayerName> wanted = names.stream().map(LayerName::parse).toList();
         checkDistinct(wanted);
-        checkLevel();
         final List<LayerVersion> all = list(tenant);
         final List<Layer> layers = new ArrayList<>();
         for (final LayerName name : wanted) {
@@ -123,7 +122,6 @@ public final class LayerCatalog {
             final LayerVersion.Details details)
             throws IOException {
         Layer.checkName(name);
-        checkLevel();
         storage.put(tenant, archive.digest(), archive.file());
         final String id = UUID.randomUUID().toString();
         final ObjectNode stored = LayerVersion.toJson(archive, details, id);
@@ -218,12 +216,6 @@ public final class LayerCatalog {
                     return "set-layer-policy:" + name + ':' + version;
                 });
         return Optional.ofNullable(changed.get());
-    }
-
-    private void checkLevel() {
-        if (!storage.hasDocuments()) {
-            throw new BadCode(TenantStorage.needDocuments("layers"));
-        }
     }
 
     private static List<LayerVersion> versionsIn(final ObjectNode section) {

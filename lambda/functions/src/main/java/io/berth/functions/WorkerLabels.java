@@ -60,9 +60,8 @@ public final class WorkerLabels {
      */
     static void requireRuntime(final AnyNode nodes, final Manifest manifest) {
         final SandboxOptions options = manifest.options();
-        if (manifest.isImage()
-                || options.isLegacy()
-                || OtherRuntime.isAllowedBy(manifest.environment())) {
+        if (manifest.isImage() || OtherRuntime.isAllowedBy(manifest.environment())) {
+
             return;
         }
         final Optional<String> refusal =
@@ -131,9 +130,7 @@ public final class WorkerLabels {
         final List<JsonNode> workers = new ArrayList<>();
         for (final JsonNode worker :
                 ControlJson.read(overview, JsonNode.class).path("tenant").path("workers")) {
-            if (!worker.has("labels")) {
-                throw new IOException("the leader runs release 0.2");
-            }
+
             if (!worker.path("state").asText().matches("DEAD|DRAINING")) {
                 workers.add(worker);
             }

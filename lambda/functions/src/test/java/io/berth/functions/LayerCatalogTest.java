@@ -44,15 +44,9 @@ class LayerCatalogTest {
     private static final class Storage implements TenantStorage {
         final Map<String, String> digests = new HashMap<>();
         final Map<String, byte[]> files = new HashMap<>();
-        boolean hasDocuments = true;
         boolean losesNextReply;
         int cellEpoch = 1;
         Step beforeNextChange = () -> {};
-
-        @Override
-        public boolean hasDocuments() {
-            return hasDocuments;
-        }
 
         @Override
         public int versionFloor() {
@@ -247,19 +241,6 @@ class LayerCatalogTest {
         final List<Layer> large =
                 List.of(new Layer("big", 1, archive.digest(), 1, Archive.MAX_UNPACKED_BYTES - 1));
         assertThrows(BadCode.class, () -> catalog.resolve("shop", List.of("a:1", "big:1"), large));
-    }
-
-    @Test
-    void shouldRefuseBelowFeatureLevelThreeBeforeUploading() throws IOException {
-        storage.hasDocuments = false;
-
-        assertTrue(
-                assertThrows(BadCode.class, () -> publish("a"))
-                        .getMessage()
-                        .contains("--feature-level 3"));
-        assertTrue(refusal("a:1").contains("--feature-level 3"));
-        assertEquals(List.of(), catalog.resolve("shop", List.of(), List.of()));
-        assertEquals(Map.of(), storage.files);
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.berth.functions;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
 import java.util.List;
@@ -21,10 +20,5 @@ class WorkerLabelsTest {
                 labels(
                         "{'state':'ACTIVE','labels':'a,b'},{'state':'DEAD','labels':'c'},"
                                 + "{'state':'DRAINING','labels':'d'},{'state':'DISCONNECTED','labels':'e'}"));
-    }
-
-    @Test
-    void shouldNotMistakeAnOldLeaderForWorkersWithoutLabels() {
-        assertThrows(IOException.class, () -> labels("{'state':'ACTIVE'}"));
     }
 }

@@ -1,10 +1,8 @@
 package io.berth.packaging;
 
 import io.berth.code.FunctionRuntime;
-import io.berth.code.LogSettings;
 import io.berth.code.Manifest;
 import io.berth.code.RuntimeLabels;
-import io.berth.code.SandboxOptions;
 import io.berth.wire.LabelText;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,9 +20,6 @@ import java.util.stream.Stream;
 public final class RuntimeChoice {
     /** The variable that names a program through which the interpreter starts. */
     public static final String WRAPPER = "AWS_LAMBDA_EXEC_WRAPPER";
-
-    /** The largest zip that a worker of release 0.2 downloads. */
-    private static final long OLD_MAX_BYTES = 50L << 20;
 
     /** The variables that workers set whatever a function's environment says. */
     private static final Set<String> RESERVED =
@@ -72,12 +67,9 @@ public final class RuntimeChoice {
                     "no worker has the labels %s, so calls fail until one does"
                             .formatted(String.join(",", all())));
         }
-        if (!manifest.isImage()) {
-            chooseRelease(isOffered);
-            if (!fitting.isEmpty() && !manifest.options().isLegacy()) {
-                chooseArchitecture();
-                chooseVersion();
-            }
+        if (!manifest.isImage() && isOffered) {
+            chooseArchitecture();
+            chooseVersion();
         }
         if (lacksImage(manifest)) {
             require(RuntimeLabels.NO_IMAGE);
@@ -122,48 +114,12 @@ public final class RuntimeChoice {
         return List.copyOf(warnings);
     }
 
-    /** Keeps the function away from workers of release 0.2, which ignore its options. */
-    private void chooseRelease(final boolean isOffered) {
-        final SandboxOptions options = manifest.options();
-        final String needing =
-                !options.layers().isEmpty()
-                        ? "a layer"
-                        : manifest.runtime() == FunctionRuntime.GO
-                                ? "go1.x"
-                                : manifest.archiveBytes() > OLD_MAX_BYTES
-                                        ? "a zip above 50 MB"
-                                        : "";
-        if (!needing.isEmpty()) {
-            require(RuntimeLabels.LEVEL);
-            if (isOffered && fitting.isEmpty()) {
-                warnings.add(
-                        "%s needs a worker with the label %s, so calls fail until one is upgraded"
-                                .formatted(needing, RuntimeLabels.LEVEL));
-            }
-            return;
-        }
-        final List<String> ignored = new ArrayList<>();
-        if (hasWrapper() && manifest.runtime().hasInterpreter()) {
-            ignored.add(WRAPPER);
-        }
-        if (options.tmpMb() != SandboxOptions.DEFAULT_TMP_MB) {
-            ignored.add("EphemeralStorage");
-        }
-        if (!options.logging().equals(LogSettings.TEXT)) {
-            ignored.add("LoggingConfig");
-        }
-        if (isOffered && !ignored.isEmpty() && !select(RuntimeLabels.LEVEL)) {
-            warnings.add(
-                    "workers of release 0.2 ignore %s: upgrade them"
-                            .formatted(String.join(" and ", ignored)));
-        }
-    }
-
     private void chooseArchitecture() {
         final boolean isArm = manifest.options().architecture().equals(RuntimeLabels.ARM);
         final String wanted = isArm ? RuntimeLabels.ARM : RuntimeLabels.X86;
         final String other = isArm ? RuntimeLabels.X86 : RuntimeLabels.ARM;
-        // Old workers report no architecture. Most are x86-64, so they are not ruled out for it.
+        // A worker with many labels reports no architecture. Most are x86-64, so they are not ruled
+        // out for it.
         if (manifest.options().architecture().isEmpty()
                 || !isArm && !isReported(RuntimeLabels.ofArchitecture(other))) {
             return;

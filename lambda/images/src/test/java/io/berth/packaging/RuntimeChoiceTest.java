@@ -3,7 +3,6 @@ package io.berth.packaging;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.code.FunctionRuntime;
-import io.berth.code.Layer;
 import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
 import java.util.List;
@@ -14,14 +13,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RuntimeChoiceTest {
     private static final String ZEROS = "0".repeat(64);
-    private static final String OLD = "runtime=python,runtime=provided";
+    private static final String PLAIN = "runtime=python,runtime=provided";
     private static final Map<Character, String> WORKERS =
             Map.of(
-                    'o', OLD,
+                    'o', PLAIN,
                     'x',
-                            OLD
+                            PLAIN
                                     + ",runtime.level=3,runtime/x86_64,runtime/python3.12,runtime/python3.9",
-                    'a', OLD + ",gpu,runtime.level=3,runtime/arm64,runtime/python3.11");
+                    'a', PLAIN + ",gpu,runtime.level=3,runtime/arm64,runtime/python3.11");
 
     @ParameterizedTest
     @CsvSource(
@@ -40,8 +39,7 @@ class RuntimeChoiceTest {
         python3.12 | arm64  | ''  | '' | '' | ''
         python3.7  | ''     | ''  | o  | '' | no worker reports python3.7, which is too old for Berth: name python3.8 or newer
         ruby3.3    | ''     | ''  | x  | '' | no worker has the labels runtime=ruby, so calls fail until one does
-        go1.x      | ''     | ''  | ox | runtime.level=3 | ''
-        go1.x      | ''     | ''  | o  | runtime.level=3 | go1.x needs a worker with the label runtime.level=3, so calls fail until one is upgraded
+        go1.x      | ''     | ''  | ox | '' | ''
         provided.al2023 | x86_64 | '' | x | '' | ''
         """)
     void shouldChooseWhatSomeWorkerHasAndWarnOfTheRest(
@@ -65,36 +63,16 @@ class RuntimeChoiceTest {
     }
 
     @Test
-    void shouldKeepLayersFromOldWorkersEvenIfThereIsNoOther() {
-        final SandboxOptions layered =
-                SandboxOptions.LEGACY.with(
-                        o -> {
-                            o.layers = List.of(new Layer("l", 1, ZEROS, 1));
-                            o.runtimeName = "python3.12";
-                        });
-        for (final String workers : List.of("", "o", "ox")) {
-            assertEquals(
-                    List.of("runtime=python", "runtime.level=3"),
-                    choose(FunctionRuntime.PYTHON, Map.of(), layered, "", workers).labels());
-        }
-    }
-
-    @Test
     void shouldWarnOfSettingsThatHaveNoEffect() {
         final Map<String, String> variables =
                 Map.of(RuntimeChoice.WRAPPER, "/opt/w", "_HANDLER", "x");
         final String overridden = "setting _HANDLER has no effect, because workers override it";
 
         assertEquals(
-                List.of(
-                        "workers of release 0.2 ignore AWS_LAMBDA_EXEC_WRAPPER: upgrade them",
-                        overridden),
+                List.of(overridden),
                 choose(FunctionRuntime.PYTHON, variables, SandboxOptions.DEFAULTS, "", "o")
                         .warnings());
-        assertEquals(
-                List.of("runtime=python", "runtime.level=3"),
-                choose(FunctionRuntime.PYTHON, variables, SandboxOptions.DEFAULTS, "", "ox")
-                        .labels());
+
         assertEquals(
                 List.of(
                         "AWS_LAMBDA_EXEC_WRAPPER has no effect unless the function's own program reads it",

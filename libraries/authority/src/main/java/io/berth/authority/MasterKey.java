@@ -26,7 +26,7 @@ import javax.security.auth.x500.X500Principal;
  * The one secret of a cluster that is in no backup: the private key of its certificate authority,
  * and the keys that encrypt stored secrets. Only the hosts of nodes have it. Immutable.
  *
- * <p>What a rotation adds to the text is in blocks that release 0.4 ignores.
+ * <p>What a rotation adds to the text is in blocks of its own.
  */
 public final class MasterKey {
     private static final String DATA_KEY = "BERTH DATA KEY";

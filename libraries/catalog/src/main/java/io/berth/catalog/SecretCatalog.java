@@ -27,7 +27,6 @@ public final class SecretCatalog {
     /** Leaves room for layers and applications in the tenant's document. */
     private static final int MAX_SECRETS = 500;
 
-    private static final int FEATURE_LEVEL = 4;
     private static final int MAX_NOTE = 200;
 
     private final Catalog catalog;
@@ -77,10 +76,7 @@ public final class SecretCatalog {
      * one.
      */
     public boolean set(final String name, final String value) {
-        if (catalog.admin.ask(AdminClient::featureLevel) < FEATURE_LEVEL) {
-            throw new Failure(
-                    "secrets need feature level 4: upgrade all processes, run 'berth policy set --feature-level 4', and restart the nodes one by one");
-        }
+
         final JsonNode secret =
                 Json.object()
                         .put(

@@ -53,9 +53,9 @@ public final class SiteCatalog {
         documents = new TenantDocuments(storage);
     }
 
-    /** Returns the tenant's sites by name. A cluster below feature level 3 has none. */
+    /** Returns the tenant's sites by name. */
     public SortedMap<String, Site> list(final String tenant) throws IOException {
-        return storage.hasDocuments() ? listAt(tenant, storage.digest(tenant)) : new TreeMap<>();
+        return listAt(tenant, storage.digest(tenant));
     }
 
     /** Like {@link #list}, for the tenant's document with this digest. */
@@ -74,9 +74,7 @@ public final class SiteCatalog {
     public boolean change(
             final String tenant, final String note, final Consumer<SortedMap<String, Site>> edit)
             throws IOException {
-        if (!storage.hasDocuments()) {
-            throw new IllegalArgumentException(TenantStorage.needDocuments("routes"));
-        }
+
         final AtomicBoolean hasChanged = new AtomicBoolean();
         documents.change(
                 tenant,

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.FunctionName;
 import io.berth.client.FunctionVersions;
-import io.berth.code.Manifest;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.json.Json;
@@ -16,7 +15,6 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -49,10 +47,7 @@ public final class StoredFunction {
     /** What happens to a call in a recursive loop. */
     public enum Recursion {
         TERMINATE,
-        ALLOW,
-
-        /** The loop continues because the code was deployed before Berth detected loops. */
-        LEGACY
+        ALLOW
     }
 
     public StoredFunction(
@@ -221,14 +216,11 @@ public final class StoredFunction {
         edit().put(APPLICATION, application);
     }
 
-    /** {@code manifest} supplies that of the version in question, or null if it has none. */
-    public Recursion recursion(final Supplier<Manifest> manifest) {
-        final String set = as(null).note(RECURSION).asText();
-        if (!set.isEmpty()) {
-            return set.equals("Allow") ? Recursion.ALLOW : Recursion.TERMINATE;
-        }
-        final Manifest code = manifest.get();
-        return code != null && code.options().isLegacy() ? Recursion.LEGACY : Recursion.TERMINATE;
+    /** Returns the function's setting, which its versions and aliases share. */
+    public Recursion recursion() {
+        return as(null).note(RECURSION).asText().equals("Allow")
+                ? Recursion.ALLOW
+                : Recursion.TERMINATE;
     }
 
     public void allowRecursion(final boolean allows) {

@@ -1,7 +1,6 @@
 package io.berth.catalog;
 
 import io.berth.client.AdminClient;
-import io.berth.client.AdminDocuments;
 import io.berth.client.AdminReply;
 import java.nio.file.Path;
 
@@ -12,15 +11,6 @@ import java.io.IOException;
 
 /** Where a cluster keeps its tenants' files, and the digest of each tenant's document. */
 public interface TenantStorage {
-
-    /** Whether the cluster's feature level lets tenants have documents. */
-    boolean hasDocuments();
-
-    /** Returns the refusal of a feature, named in the plural, for a cluster without documents. */
-    static String needDocuments(final String feature) {
-        return feature
-                + " need feature level 3: upgrade all nodes, run 'berth policy set --feature-level 3', and restart the nodes one by one";
-    }
 
     /** Returns the {@link Qualifier#versionFloor} of the cluster, which is 0 until a restore. */
     default int versionFloor() {
@@ -44,10 +34,6 @@ public interface TenantStorage {
     /** Returns the storage of a running cluster. */
     static TenantStorage of(final CodeClient nodes, final Admin admin) {
         return new TenantStorage() {
-            @Override
-            public boolean hasDocuments() {
-                return admin.ask(AdminClient::featureLevel) >= AdminDocuments.FEATURE_LEVEL;
-            }
 
             @Override
             public int versionFloor() {

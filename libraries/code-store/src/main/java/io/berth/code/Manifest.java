@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.berth.aws.Arn;
+import io.berth.code.migration.OldManifests;
 import io.berth.storage.Sha256;
 import io.berth.wire.NameText;
 import java.io.ByteArrayOutputStream;
@@ -44,10 +45,7 @@ public record Manifest(
     /** The maximum size of a manifest or any other document in the code store. */
     public static final int MAX_BYTES = 256 << 10;
 
-    /**
-     * The attribute with the application's region. Older releases keep it when they change a
-     * function.
-     */
+    /** The attribute with the application's region. */
     public static final String REGION = "region";
 
     /**
@@ -57,8 +55,8 @@ public record Manifest(
     public static final String SECRETS = "secrets";
 
     /**
-     * Follows the runtime, so that older releases refuse the manifest instead of taking references
-     * for values.
+     * Follows the runtime, so that no program that ignores {@link #SECRETS} takes references for
+     * values.
      */
     private static final String WITH_SECRETS = "+secrets";
 
@@ -201,6 +199,7 @@ public record Manifest(
             json.writeStringField("handler", handler);
             write(json, VARIABLE, environment);
             write(json, ATTRIBUTE, attributes);
+            json.writeStringField(OldManifests.MARK, "false");
             write(json, "", options.toFields());
             json.writeEndObject();
         } catch (final IOException e) {
@@ -224,7 +223,7 @@ public record Manifest(
                     fields.getOrDefault("handler", ""),
                     under(VARIABLE, fields),
                     under(ATTRIBUTE, fields),
-                    SandboxOptions.of(fields));
+                    SandboxOptions.of(OldManifests.upgraded(fields)));
         } catch (final IllegalArgumentException e) {
             throw new IOException("this version of Berth cannot read the function's manifest", e);
         }

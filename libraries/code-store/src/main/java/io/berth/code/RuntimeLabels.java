@@ -5,7 +5,10 @@ import java.util.stream.Stream;
 
 /** The labels by which workers say what they can run, apart from {@link FunctionRuntime#label}. */
 public final class RuntimeLabels {
-    /** Marks a worker of release 0.3 or later, which applies all of {@link SandboxOptions}. */
+    /**
+     * Every worker with sandboxes has it, because functions that were deployed up to release 0.5
+     * may require it.
+     */
     public static final String LEVEL = "runtime.level=3";
 
     /** Lambda's name for x86-64. */

@@ -9,15 +9,12 @@ import java.util.function.Consumer;
 /**
  * The settings of a function that determine its sandbox, apart from code and environment.
  *
- * @param isLegacy whether the code was deployed with release 0.1 or 0.2. Such a function keeps the
- *     behaviour of those releases wherever Lambda's behaviour could stop it.
  * @param runtimeName Lambda's name with a version, such as {@code python3.12}, or empty for any.
  * @param architecture {@code x86_64}, {@code arm64}, or empty for any.
  * @param tmpMb the size of {@code /tmp}.
  * @param layers the layers, of which a later one overrides the files of an earlier one.
  */
 public record SandboxOptions(
-        boolean isLegacy,
         String runtimeName,
         String architecture,
         int tmpMb,
@@ -28,14 +25,11 @@ public record SandboxOptions(
 
     /** The options of newly deployed code. */
     public static final SandboxOptions DEFAULTS =
-            new SandboxOptions(false, "", "", DEFAULT_TMP_MB, LogSettings.TEXT, List.of());
-
-    /** The options of a manifest that release 0.1 or 0.2 wrote. */
-    public static final SandboxOptions LEGACY = DEFAULTS.with(draft -> draft.isLegacy = true);
+            new SandboxOptions("", "", DEFAULT_TMP_MB, LogSettings.TEXT, List.of());
 
     /** A mutable copy, for {@link #with}. */
     public static final class Draft {
-        public boolean isLegacy;
+
         public String runtimeName;
         public String architecture;
         public int tmpMb;
@@ -59,7 +53,7 @@ public record SandboxOptions(
     /** Returns a copy with the given changes. */
     public SandboxOptions with(final Consumer<Draft> change) {
         final Draft draft = new Draft();
-        draft.isLegacy = isLegacy;
+
         draft.runtimeName = runtimeName;
         draft.architecture = architecture;
         draft.tmpMb = tmpMb;
@@ -67,24 +61,22 @@ public record SandboxOptions(
         draft.layers = layers;
         change.accept(draft);
         return new SandboxOptions(
-                draft.isLegacy,
-                draft.runtimeName,
-                draft.architecture,
-                draft.tmpMb,
-                draft.logging,
-                draft.layers);
+                draft.runtimeName, draft.architecture, draft.tmpMb, draft.logging, draft.layers);
     }
 
-    /** Returns the manifest fields that differ from {@link #LEGACY}, so that old digests hold. */
+    /**
+     * Returns the manifest fields that differ from {@link #DEFAULTS}, so that a new option changes
+     * no digest.
+     */
     Map<String, String> toFields() {
         final Map<String, String> fields = allFields();
-        fields.entrySet().removeAll(LEGACY.allFields().entrySet());
+        fields.entrySet().removeAll(DEFAULTS.allFields().entrySet());
         return fields;
     }
 
     private Map<String, String> allFields() {
         final Map<String, String> fields = new LinkedHashMap<>();
-        fields.put("legacy", Boolean.toString(isLegacy));
+
         fields.put("runtimeName", runtimeName);
         fields.put("architecture", architecture);
         fields.put("tmpMb", Integer.toString(tmpMb));
@@ -105,7 +97,7 @@ public record SandboxOptions(
 
     /** Reads the output of {@link #toFields}. */
     static SandboxOptions of(final Map<String, String> stored) {
-        final Map<String, String> fields = LEGACY.allFields();
+        final Map<String, String> fields = DEFAULTS.allFields();
         fields.putAll(stored);
         final List<Layer> layers = new ArrayList<>();
         for (int i = 0; fields.containsKey(layerField(i, "name")); i++) {
@@ -118,7 +110,6 @@ public record SandboxOptions(
                             Long.parseLong(fields.get(layerField(i, "unpackedBytes")))));
         }
         return new SandboxOptions(
-                Boolean.parseBoolean(fields.get("legacy")),
                 fields.get("runtimeName"),
                 fields.get("architecture"),
                 Integer.parseInt(fields.get("tmpMb")),

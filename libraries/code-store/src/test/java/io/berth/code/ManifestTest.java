@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.storage.Sha256;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -20,12 +19,12 @@ class ManifestTest {
 
     @Test
     void shouldKeepItsStoredFormAndItsSecrets() throws IOException {
-        final Manifest manifest = manifest("shop", ZEROS).with(SandboxOptions.LEGACY);
+        final Manifest manifest = manifest("shop", ZEROS);
 
         assertEquals(
                 ("{'tenant':'shop','runtime':'python','archive':'"
                                 + ZEROS
-                                + "','archiveBytes':'1','handler':'app.handler','environment.TOKEN':'s\u00e9cret\\n\\'','attributes.role':'r'}")
+                                + "','archiveBytes':'1','handler':'app.handler','environment.TOKEN':'s\u00e9cret\\n\\'','attributes.role':'r','legacy':'false'}")
                         .replace('\'', '"'),
                 new String(manifest.toBytes(), StandardCharsets.UTF_8));
         assertEquals(manifest, Manifest.parse(manifest.toBytes()));
@@ -42,7 +41,6 @@ class ManifestTest {
                 manifest("shop", ZEROS)
                         .with(
                                 new SandboxOptions(
-                                        false,
                                         "python3.12",
                                         "arm64",
                                         2048,
@@ -53,25 +51,6 @@ class ManifestTest {
         assertEquals(
                 Stream.concat(Stream.of(ZEROS), layers.stream().map(Layer::archive)).toList(),
                 Manifest.archivesIn(manifest.toBytes()));
-    }
-
-    @Test
-    void shouldKeepTheDigestOfAManifestOfAnEarlierRelease() throws IOException {
-        final byte[] released =
-                ("{'tenant':'shop','runtime':'node','archive':'"
-                                + ZEROS
-                                + "','archiveBytes':'1','handler':'a.b'}")
-                        .replace('\'', '"')
-                        .getBytes(StandardCharsets.UTF_8);
-
-        final Manifest manifest = Manifest.parse(released);
-
-        assertEquals(SandboxOptions.LEGACY, manifest.options());
-        assertEquals(Sha256.of(released), manifest.digest());
-        assertFalse(
-                Manifest.parse(manifest.with(SandboxOptions.DEFAULTS).toBytes())
-                        .options()
-                        .isLegacy());
     }
 
     @Test

@@ -97,7 +97,7 @@ public record LinkSettings(Mode mode, AddressList except) {
         return mode.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the settings that a peer has reported. One of release 0.4 reports empty strings. */
+    /** Returns the settings that a peer has reported. An unknown mode counts as off. */
     public static LinkSettings ofPeer(final String modeName, final String except) {
         return new LinkSettings(
                 Stream.of(Mode.values())

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.net.URLEncoder;
 import java.security.cert.X509Certificate;
 
-/** How a certificate names its worker. The subject stays the role, which release 0.4 compares. */
+/** How a certificate names its worker. The subject stays the role, which clients compare. */
 public final class WorkerNames {
     /** The prefix of the URI among the certificate's alternative names. */
     public static final String PREFIX = "urn:berth:worker:";

@@ -216,7 +216,7 @@ public final class ControlChannel {
                 HexFormat.of().formatHex(identity.sign(ControlGate.PURPOSE, signed)));
     }
 
-    /** A service that has restarted names another key, and one of an older release names none. */
+    /** A service that has restarted names another key, and one that requires no keys names none. */
     private void agree(final HttpURLConnection answer, final Identity identity) {
         final String service = answer.getHeaderField(ControlGate.AGREE);
         final Agreement agreed = agreement;

@@ -27,7 +27,7 @@ public record EventStoreAddress(String ingress, String members) {
             return Optional.of(
                     new EventStoreAddress(fields.text("ingress"), fields.text("members")));
         } catch (final ControlException unknown) {
-            // The route needs no key, so only a node of release 0.2 refuses one.
+            // The route needs no key, so this is the response of nodes that know no store.
             return Optional.empty();
         }
     }

@@ -9,8 +9,7 @@ package io.berth.control;
  * @param memoryMb the memory of a sandbox; the largest of all versions.
  * @param tenantMb the tenant's memory quota, or 0 for none.
  * @param fleetMb the memory of all active workers.
- * @param timeoutMs the longest timeout of the requested versions, or 0 if the node runs release
- *     0.3.
+ * @param timeoutMs the longest timeout of the requested versions.
  * @param isolatesTenantIds whether each call needs a tenant ID.
  */
 public record FunctionCapacity(

@@ -12,7 +12,7 @@ import java.util.Map;
  * @param workers the names of the workers, at most {@link #MAX_WORKERS}.
  */
 public record ImageRequest(String tenant, String archive, List<String> workers) {
-    /** The path on the control services of nodes and workers. Release 0.3 lacks it. */
+    /** The path on the control services of nodes and workers. */
     public static final String PATH = "/images/prepare";
 
     /** Limits the downloads that one deployment asks of the nodes at a time. */

@@ -87,7 +87,7 @@ public final class NodeListWatch implements AutoCloseable {
                     known.learn(report.text("ingress"));
                 }
             } catch (final IOException unreachable) {
-                // The nodes are down, or run an older release.
+                // The nodes are down.
             }
         }
     }

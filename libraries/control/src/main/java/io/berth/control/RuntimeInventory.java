@@ -22,7 +22,7 @@ public record RuntimeInventory(
     public static final RuntimeInventory UNKNOWN =
             new RuntimeInventory(List.of(), false, List.of(), false);
 
-    /** The path on the control services of nodes and workers. Release 0.3 lacks it. */
+    /** The path on the control services of nodes and workers. */
     public static final String PATH = "/runtimes";
 
     /** How long a node waits for a worker. */

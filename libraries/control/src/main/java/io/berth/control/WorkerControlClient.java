@@ -102,9 +102,7 @@ public final class WorkerControlClient {
                 return "no answer in time from " + port;
             }
             if (cause instanceof ConnectException) {
-                return "no connection to "
-                        + port
-                        + " (it is down, behind a firewall or of version 0.1)";
+                return "no connection to " + port + " (it is down or behind a firewall)";
             }
         }
         final String text =

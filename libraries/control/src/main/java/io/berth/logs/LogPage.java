@@ -12,7 +12,8 @@ import java.util.Map;
  * @param cut whether older lines were omitted to fit the size limit.
  * @param cursor for each worker, the time up to which its lines have been returned.
  * @param unanswered for each worker that failed to respond, the reason.
- * @param filtered whether the node has applied the query's selection, which release 0.3 does not.
+ * @param filtered whether the node has applied the query's selection. Readers of release 0.5
+ *     otherwise repeat it.
  * @param gone the workers that have left the cluster, perhaps with lines that belong in the page.
  *     Each has the epoch time at which it died or left.
  */

@@ -22,7 +22,8 @@ public record WorkerLogQuery(
      * One worker's part of a {@link LogPage}.
      *
      * @param untilMs the worker's next cursor: lines logged later have newer timestamps.
-     * @param filtered whether the worker has applied the selection, which release 0.3 does not.
+     * @param filtered whether the worker has applied the selection. Readers of release 0.5
+     *     otherwise repeat it.
      */
     public record Answer(List<LogLine> lines, boolean cut, long untilMs, boolean filtered) {}
 

@@ -53,7 +53,7 @@ final class FunctionRecursionCommand extends AdminCommand implements ChangesClus
         if (setting != null) {
             catalog.edit(name, stored -> stored.allowRecursion(setting.equalsIgnoreCase("allow")));
         }
-        final Recursion policy = catalog.read(name).recursion(() -> catalog.files.manifest(latest));
+        final Recursion policy = catalog.read(name).recursion();
         out.println("recursive loops of " + function.title() + " are " + meaning(policy));
         return Map.of("recursiveLoop", policy == Recursion.TERMINATE ? "Terminate" : "Allow");
     }
@@ -62,7 +62,6 @@ final class FunctionRecursionCommand extends AdminCommand implements ChangesClus
         return switch (policy) {
             case TERMINATE -> "stopped after about " + TraceHeader.MAX_RUNS + " runs";
             case ALLOW -> "allowed";
-            case LEGACY -> "allowed until its code, deployed with Berth 0.2 or older, is replaced";
         };
     }
 }

@@ -15,13 +15,7 @@ final class MemoryStorage implements TenantStorage {
     private final Map<String, String> digests = new HashMap<>();
     private final Map<String, byte[]> files = new HashMap<>();
     final List<String> notes = new ArrayList<>();
-    boolean hasDocuments = true;
     boolean isReachable = true;
-
-    @Override
-    public boolean hasDocuments() {
-        return hasDocuments;
-    }
 
     @Override
     public String digest(final String tenant) {

@@ -279,11 +279,6 @@ class SiteEditorTest {
         DanglingRoutes.warn(catalog, "acme", "web", output);
         assertEquals(
                 "warning: cannot check whether routes use the function: no node responds", told());
-        storage.hasDocuments = false;
-        assertTrue(
-                assertThrows(UserError.class, () -> add("GET /a web"))
-                        .getMessage()
-                        .startsWith("routes need feature level 3"));
     }
 
     private SiteEditor.Change add(final String words, final String... flags) {

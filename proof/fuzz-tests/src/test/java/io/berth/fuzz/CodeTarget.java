@@ -50,7 +50,6 @@ public final class CodeTarget {
                         Map.of("c", "d"));
         final SandboxOptions options =
                 new SandboxOptions(
-                        false,
                         "nodejs22.x",
                         "arm64",
                         1024,

@@ -9,7 +9,6 @@ import io.berth.front.http.CurrentRequest;
 import io.berth.front.http.Response;
 import io.berth.functions.ImportNotes;
 import io.berth.functions.ImportStatus;
-import io.berth.functions.LambdaCatalog;
 import io.berth.image.ImageReference;
 import io.berth.image.Registries;
 import io.berth.image.ResolvedImage;
@@ -46,7 +45,6 @@ public final class ImageImports implements AutoCloseable {
 
     /** Pins the image's tag and checks its description. Blocks. */
     ResolvedImage resolve(final FunctionName name, final String uri, final String architecture) {
-        LambdaCatalog.of(catalog).images.requireFeatureLevel();
         return FunctionFiles.access(
                 () -> registries.resolve(name.tenant(), ImageReference.parse(uri), architecture));
     }

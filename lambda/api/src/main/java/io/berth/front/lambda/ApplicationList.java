@@ -88,11 +88,9 @@ final class ApplicationList {
 
     Result read(final String tenant) throws IOException {
         final List<Application> all = new ArrayList<>();
-        if (storage.hasDocuments()) {
-            for (final Map.Entry<String, AppRecord> one :
-                    new AppCatalog(storage, tenant).list().entrySet()) {
-                all.add(describe(tenant, one.getKey(), one.getValue()));
-            }
+        for (final Map.Entry<String, AppRecord> one :
+                new AppCatalog(storage, tenant).list().entrySet()) {
+            all.add(describe(tenant, one.getKey(), one.getValue()));
         }
         return new Result(all);
     }

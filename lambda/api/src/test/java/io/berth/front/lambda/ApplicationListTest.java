@@ -106,11 +106,6 @@ class ApplicationListTest implements TenantStorage {
     }
 
     @Override
-    public boolean hasDocuments() {
-        return true;
-    }
-
-    @Override
     public String digest(final String tenant) {
         return tenant.equals("own") ? document : "";
     }

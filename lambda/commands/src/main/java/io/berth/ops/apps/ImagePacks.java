@@ -171,7 +171,6 @@ final class ImagePacks implements AutoCloseable {
     /** Throws {@link BadCode} if the cluster takes no images at all. */
     private String architectureFor(final String declared) {
         try {
-            LambdaCatalog.of(cluster.catalog).images.requireFeatureLevel();
         } catch (final UserError tooOld) {
             throw new BadCode(tooOld.getMessage());
         }

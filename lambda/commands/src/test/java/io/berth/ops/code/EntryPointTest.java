@@ -25,7 +25,6 @@ class EntryPointTest {
         final Manifest versioned =
                 plain.with(
                         new SandboxOptions(
-                                false,
                                 "python3.12",
                                 "",
                                 SandboxOptions.DEFAULT_TMP_MB,

@@ -25,7 +25,6 @@ class SandboxFlagsTest {
         after("--architecture AArch64 --ephemeral-storage 2GB --log-format JSON --log-group a/b");
         assertEquals(
                 new SandboxOptions(
-                        false,
                         "",
                         "arm64",
                         2048,

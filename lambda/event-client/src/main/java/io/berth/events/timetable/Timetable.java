@@ -138,8 +138,8 @@ public final class Timetable {
     }
 
     /**
-     * Returns whether the expression has a step of 60 minutes or 24 hours, which release 0.3 cannot
-     * read.
+     * Returns whether the expression has a step of 60 minutes or 24 hours, which a store below
+     * feature level 4 cannot read.
      */
     public static boolean hasFullStep(final String expression) {
         return expression.matches("cron\\(\\s*(\\S*/60|\\S+ +\\S*/24)\\b.*");

@@ -39,7 +39,7 @@ public enum Operation {
     BROKER_QUEUE,
     PUT_BROKER_QUEUE,
     DELETE_BROKER_QUEUE,
-    /** Like {@link #ACCEPT}, which in release 0.4 would drop the events' tenant IDs. */
+    /** Like {@link #ACCEPT}, for events with tenant IDs. */
     ACCEPT_WITH_TENANT_IDS,
     RESEAL_BROKERS;
 

@@ -60,16 +60,14 @@ final class FunctionDocuments {
                         function.qualifiedName(),
                         String[].class);
         final String notes = digests[0];
-        final String manifest = digests[1];
+
         final String setting =
                 notes.isEmpty()
                         ? ""
                         : Json.objectOf(code.get(tenant, notes))
                                 .at("/$LATEST/RecursiveLoop")
                                 .asText();
-        return setting.isEmpty()
-                ? manifest.isEmpty() || !code.manifest(tenant, manifest).options().isLegacy()
-                : !setting.equals("Allow");
+        return !setting.equals("Allow");
     }
 
     private <T> CompletableFuture<T> read(

@@ -44,7 +44,7 @@ public record HttpQuery(String tenant, String function) {
                     Map.of(),
                     Map.of(
                             "the front ends",
-                            "the nodes run release 0.3 or older, or refuse the key"));
+                            "the nodes do not serve this query, or refuse the key"));
         }
     }
 

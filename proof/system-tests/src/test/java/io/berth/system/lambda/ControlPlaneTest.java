@@ -19,14 +19,9 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.berth.client.AdminClient;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
-import io.berth.code.CodeClient;
-import io.berth.code.Manifest;
-import io.berth.code.SandboxOptions;
 import io.berth.concurrent.Await;
-import io.berth.functions.Deployment;
 import io.berth.json.Json;
 import io.berth.ops.local.LocalClusterContext;
-import io.berth.packaging.RuntimeChoice;
 import io.berth.system.TestCluster;
 import io.berth.testing.Http;
 import io.berth.testing.LoopbackRegistry;
@@ -253,42 +248,6 @@ class ControlPlaneTest {
                 ask("PUT <it>/code {ZipFile:'<other>'}").path("Layers").findValuesAsText("Arn"));
         berth("update", "--layer", "");
         assertFalse(ask("GET <it>/configuration").has("Layers"));
-    }
-
-    @Test
-    void shouldKeepAFunctionLegacyUntilItsCodeIsDeployedAgain() throws IOException {
-        ask("POST <functions> {<new>,EphemeralStorage:{Size:1024}}");
-        final CodeClient nodes = new CodeClient(cluster.ingress(), () -> null);
-        try (AdminClient admin = AdminClient.connect(cluster.ingress(), LIMIT)) {
-            final Supplier<FunctionSettings> settings =
-                    () -> admin.describeFunction("default", function).settings();
-            final Supplier<Manifest> manifest =
-                    () ->
-                            assertDoesNotThrow(
-                                    () -> nodes.manifest("default", settings.get().code()));
-            final SandboxOptions deployed = manifest.get().options();
-            admin.createFunction(
-                    Deployment.store(
-                            nodes,
-                            settings.get(),
-                            manifest.get().with(SandboxOptions.LEGACY),
-                            null,
-                            RuntimeChoice.among(
-                                    settings.get().labels(),
-                                    manifest.get().with(SandboxOptions.LEGACY),
-                                    List.of())));
-
-            final JsonNode changed =
-                    ask("PUT <it>/configuration {Environment:{Variables:{A:'a'}}}");
-            assertEquals(1024, changed.at("/EphemeralStorage/Size").asInt());
-            assertHas(
-                    changed.path("LastUpdateStatusReason").asText(), "release 0.2 have no effect");
-            assertHas(berth("update", "--env=B=b"), "release 0.2 have no effect");
-            assertEquals(SandboxOptions.LEGACY, manifest.get().options());
-
-            ask("PUT <it>/code {ZipFile:'<other>'}");
-            assertEquals(deployed, manifest.get().options());
-        }
     }
 
     /** Runs a subcommand of {@code berth functions} on the function, and returns all its output. */

@@ -121,7 +121,6 @@ public final class FunctionDirectory {
     /** Asks the cluster whether the function may run in a loop. Blocks. */
     public Recursion recursionOf(final FunctionName name) {
         final StoredFunction function = catalog.read(name).existing();
-        return function.recursion(
-                () -> catalog.files.manifest(catalog.describe(function).settings()));
+        return function.recursion();
     }
 }

@@ -135,10 +135,7 @@ final class FrontEndRoster {
                         .findFirst()
                         .ifPresentOrElse(
                                 present::add,
-                                () ->
-                                        absent.put(
-                                                state.name(),
-                                                "it is down, cut off or of release 0.3"));
+                                () -> absent.put(state.name(), "it is down or cut off"));
             }
         }
         return new Audience(present, absent);

@@ -43,7 +43,7 @@ public record FrontEndState(
             return problem;
         }
         if (!connected) {
-            return "it is down, cut off or of release 0.3; if it is gone for good, revoke its key with 'berth keys withdraw'";
+            return "it is down or cut off; if it is gone for good, revoke its key with 'berth keys withdraw'";
         }
         if (!last.usesAccess()) {
             return "it uses only its own files; set berth.front.access=cluster there and restart it";

@@ -43,7 +43,7 @@ public final class JoinMessages {
     /** Runs a function, and returns a sentence in the field {@code result}. */
     public static final String TRIAL = "/join/trial";
 
-    /** The parameter that tells a host's request from one of release 0.4. */
+    /** A parameter without which a node of release 0.5 refuses a host if links are required. */
     public static final String KNOWS_LINKS = "links";
 
     public static final String DEFAULT_DOMAIN = "apps.internal";
@@ -107,7 +107,7 @@ public final class JoinMessages {
      * @param authority the certificate of the cluster's authority, in PEM.
      * @param frontEnd the host of a front end that functions can call.
      * @param replacement what a node that replaces another must install.
-     * @param links the node's value of {@code berth.links}. Release 0.4 sends none.
+     * @param links the node's value of {@code berth.links}.
      * @param exceptions its value of {@code berth.links.except}, which every node needs.
      * @param restore the ID of the restore whose backup a node must get from the first host.
      * @param metricsToken what a host's services require of a scrape that names tenants.

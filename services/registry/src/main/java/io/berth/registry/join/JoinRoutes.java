@@ -94,22 +94,8 @@ public final class JoinRoutes implements AutoCloseable {
         final Application application =
                 ControlJson.read(request.body(MAX_BYTES), Application.class);
         application.verify();
-        if (request.parameter(JoinMessages.KNOWS_LINKS).isEmpty()) {
-            requireUdp();
-        }
-        request.answerJson(admissions.join(application, isCheck));
-    }
 
-    /**
-     * A host of release 0.4 would spend its token, and then see only timeouts. Its test of the
-     * network needs UDP.
-     */
-    private void requireUdp() throws ControlException {
-        if (node.configuration().access().tls().links().isRequired()) {
-            throw new ControlException(
-                    ControlException.REFUSED,
-                    "the cluster requires links, which this release lacks: install release 0.5 or newer here");
-        }
+        request.answerJson(admissions.join(application, isCheck));
     }
 
     private void describe(final ControlRequest request) throws IOException {

@@ -1,6 +1,5 @@
 package io.berth.registry.moves;
 
-import io.berth.cluster.ServiceCounters;
 import io.berth.concurrent.Await;
 import io.berth.config.AddressText;
 import io.berth.control.ControlException;
@@ -41,7 +40,6 @@ public final class NodeMoves {
     /** Holds only a counter, so that a backup carries no addresses to other hosts. */
     private static final String SECTION = "replacements";
 
-    private static final int LEVEL = 4;
     private static final Duration CONFIRM_LIMIT = Duration.ofSeconds(20);
     private static final Duration CONFIRM_INTERVAL = Duration.ofMillis(200);
 
@@ -166,11 +164,7 @@ public final class NodeMoves {
         node.context(); // throws while the node has no counters
         try (NodeOperations counters = NodeOperations.open(configuration.aeronDir())) {
             final boolean isLed = node.hasState() && counters.status().isSettled();
-            require(
-                    !isLed || counters.counter(ServiceCounters.Kind.FEATURE_LEVEL) >= LEVEL,
-                    "replacing a host needs feature level "
-                            + LEVEL
-                            + ": finish the upgrade as docs/operate/upgrading.md describes");
+
             if (!isLed || !isMajority(respondingOthers)) {
                 throw new ControlException(
                         ControlException.BUSY,

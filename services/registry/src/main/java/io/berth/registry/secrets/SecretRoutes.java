@@ -35,8 +35,8 @@ import java.util.function.Function;
 public final class SecretRoutes {
     private static final int ANNOUNCEMENTS_AT_ONCE = 8;
 
-    /** The response of a worker of release 0.3, which can have no sandbox with a secret. */
-    private static final String OLD_WORKER = "its version does not know this request";
+    /** The response of a worker without the platform, which can have no sandbox with a secret. */
+    private static final String NO_SANDBOXES = "its version does not know this request";
 
     private final OwnNode node;
     private final SecretVault vault;
@@ -164,7 +164,7 @@ public final class SecretRoutes {
                                     Long.class,
                                     (worker, confirmed) -> {})
                             .ask(workers, worker -> entries);
-            unconfirmed.values().removeIf(OLD_WORKER::equals);
+            unconfirmed.values().removeIf(NO_SANDBOXES::equals);
             unconfirmed.putAll(look(entries, state -> outOfReach(state, tenant)).value);
             request.answerJson(new SecretClient.Unconfirmed(unconfirmed));
         } catch (final InterruptedException ex) {

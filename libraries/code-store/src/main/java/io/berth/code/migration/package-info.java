@@ -1,0 +1,2 @@
+/** Reads the documents that earlier releases stored. */
+package io.berth.code.migration;
