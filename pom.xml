@@ -48,6 +48,7 @@
     <module>ops-scripts</module>
     <module>lambda/commands</module>
     <module>proof/history</module>
+    <module>proof/soak</module>
     <module>proof/simulation</module>
     <module>proof/benchmarks</module>
     <module>proof/drills</module>
@@ -161,6 +162,7 @@
       <dependency><groupId>io.berth</groupId><artifactId>ops-scripts</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>lambda-commands</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>benchmarks</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>soak</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>drills</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>${agrona.version}</version></dependency>
       <dependency><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId><version>${aeron.version}</version></dependency>

@@ -7,7 +7,7 @@
   <module name="SuppressionSingleFilter">
     <!-- Tools and launchers talk to people; nothing else does. -->
     <property name="id" value="systemOut"/>
-    <property name="files" value="[\\/](ops-scripts|commands|drills|system-tests|simulation|support)[\\/]|[\\/]src[\\/]test[\\/]|[\\/](BerthEventStore|BerthFrontEnd|BerthNode|BerthRelay|BerthWorker|Seat|Standby|SpawnHelper|BackupProcess|Loader|EchoNode|JraftServer|UnreplicatedServer)\.java$"/>
+    <property name="files" value="[\\/](ops-scripts|commands|drills|soak|system-tests|simulation|support)[\\/]|[\\/]src[\\/]test[\\/]|[\\/](BerthEventStore|BerthFrontEnd|BerthNode|BerthRelay|BerthWorker|Seat|Standby|SpawnHelper|BackupProcess|Loader|EchoNode|JraftServer|UnreplicatedServer)\.java$"/>
   </module>
   <module name="SuppressionSingleFilter">
     <property name="id" value="sleepInTest"/>

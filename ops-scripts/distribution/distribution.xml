@@ -79,7 +79,6 @@
       <useProjectArtifact>false</useProjectArtifact>
       <scope>runtime</scope>
       <excludes>
-        <exclude>io.berth:history</exclude>
         <exclude>io.berth:support</exclude>
         <exclude>io.berth:simulation</exclude>
         <exclude>io.berth:benchmarks</exclude>
@@ -87,10 +86,7 @@
         <exclude>org.openjdk.jmh:*</exclude>
         <exclude>net.sf.jopt-simple:*</exclude>
         <exclude>org.apache.commons:commons-math3</exclude>
-        <exclude>org.hdrhistogram:*</exclude>
-        <exclude>org.knowm.xchart:*</exclude>
         <exclude>com.fasterxml.jackson.dataformat:jackson-dataformat-csv</exclude>
-        <exclude>de.erichseifert.vectorgraphics2d:*</exclude>
       </excludes>
       <fileMode>0644</fileMode>
     </dependencySet>
@@ -101,7 +97,6 @@
       <useProjectArtifact>false</useProjectArtifact>
       <scope>runtime</scope>
       <includes>
-        <include>io.berth:history</include>
         <include>io.berth:support</include>
         <include>io.berth:simulation</include>
         <include>io.berth:benchmarks</include>
@@ -109,10 +104,7 @@
         <include>org.openjdk.jmh:*</include>
         <include>net.sf.jopt-simple:*</include>
         <include>org.apache.commons:commons-math3</include>
-        <include>org.hdrhistogram:*</include>
-        <include>org.knowm.xchart:*</include>
         <include>com.fasterxml.jackson.dataformat:jackson-dataformat-csv</include>
-        <include>de.erichseifert.vectorgraphics2d:*</include>
       </includes>
       <fileMode>0644</fileMode>
     </dependencySet>

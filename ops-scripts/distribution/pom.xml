@@ -22,6 +22,7 @@
 
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>ops-scripts</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>soak</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>
   </dependencies>
 

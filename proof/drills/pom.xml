@@ -18,13 +18,9 @@
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>ops-scripts</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>lambda-commands</artifactId></dependency>
-    <dependency><groupId>io.berth</groupId><artifactId>history</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>soak</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>simulation</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>benchmarks</artifactId></dependency>
-    <!-- The soak test signs its requests with AWS's own signer, which the event store brings anyway. -->
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-auth-aws</artifactId></dependency>
-    <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
-    <dependency><groupId>org.knowm.xchart</groupId><artifactId>xchart</artifactId></dependency>
     <!-- Reads the quoted cells of traces. -->
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId></dependency>
   </dependencies>

@@ -39,12 +39,13 @@ class PackageTest {
     @Test
     void shouldGetTheTestingCommandsFromTheSecondPackage() {
         try (Installation host = new Installation(directory)) {
-            assertHas(host.type(2, "berth soak"), "install the package berth-tools");
+            assertHas(host.type(0, "berth soak --help"), "--threshold");
+            assertHas(host.type(0, "berth failover --help"), "--by");
+            assertHas(host.type(2, "berth demo"), "install the package berth-tools");
 
             host.run(0, "dpkg-deb", "--extract", TOOLS, ".");
 
-            assertHas(host.type(0, "berth soak --help"), "--threshold");
-            assertHas(host.type(0, "berth failover --help"), "--by");
+            assertHas(host.type(0, "berth demo --help"), "--no-bookings");
         }
     }
 

@@ -2,6 +2,7 @@ package io.berth.packaging;
 
 import io.berth.code.BadCode;
 import io.berth.code.CodeStore;
+import io.berth.code.FileTrees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -16,7 +17,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.zip.UnixStat;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
@@ -28,11 +28,6 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 public final class SourceTree {
     /** The file by which the cache of builds is known. */
     public static final String BUILD_CACHE_MARK = ".berth-build-cache";
-
-    /** Excluded files, left by version control, local clusters, Python, editors and desktops. */
-    private static final Pattern LEFT_OUT =
-            Pattern.compile(
-                    "\\.(git|hg|svn|berth|idea|vscode|DS_Store|mypy_cache|pytest_cache|ruff_cache)|__MACOSX|Thumbs\\.db|\\..*\\.sw[a-p]|\\.[#_].*|#.*#|.*~");
 
     private final Path root;
     private final SortedMap<String, Source> sources = new TreeMap<>();
@@ -115,7 +110,7 @@ public final class SourceTree {
         if (entry.endsWith(Bytecode.DIRECTORY)) {
             return !Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS) || !Files.isReadable(entry);
         }
-        return LEFT_OUT.matcher(entry.getFileName().toString()).matches()
+        return FileTrees.isLeftByATool(entry)
                 || Files.isDirectory(entry) && belongsToThisMachine(entry);
     }
 

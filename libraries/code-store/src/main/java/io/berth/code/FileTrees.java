@@ -10,11 +10,21 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Helpers for the directories that hold code. */
 public final class FileTrees {
+    private static final Pattern OF_TOOLS =
+            Pattern.compile(
+                    "\\.(git|hg|svn|berth|idea|vscode|DS_Store|mypy_cache|pytest_cache|ruff_cache)|__MACOSX|Thumbs\\.db|\\..*\\.sw[a-p]|\\.[#_].*|#.*#|.*~");
+
     private FileTrees() {}
+
+    /** Returns whether version control, a local cluster, Python, an editor or a desktop made it. */
+    public static boolean isLeftByATool(final Path entry) {
+        return OF_TOOLS.matcher(entry.getFileName().toString()).matches();
+    }
 
     /** Deletes a file or a directory tree if it exists. Symbolic links are not followed. */
     public static void delete(final Path path) throws IOException {

@@ -105,7 +105,9 @@ class LayersTest {
             history       worker
             benchmarks    PROOF
             simulation    PROOF worker history
-            drills        PROOF code-store event-client http-routes catalog invoker function-api
+            soak          BASE client code-store catalog function-api authority worker front-end
+            soak          ops-scripts history
+            drills        soak PROOF code-store event-client http-routes catalog invoker function-api
             drills        images functions
             drills authority worker runtimes front-end event-store ops-scripts history benchmarks simulation
             """;

@@ -11,9 +11,9 @@ import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.ProcessPlaces;
 import io.berth.proof.front.HttpCaller;
 import io.berth.proof.front.Wrk;
-import io.berth.proof.harness.Harness;
 import io.berth.proof.partition.NetworkNamespaces;
 import io.berth.proof.process.ProcessFunctions;
+import io.berth.proof.rounds.BenchHarness;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /**
  * A cluster with the settings of {@code berth cluster start}, and the benchmark's other programs.
  */
-final class Testbed extends Harness {
+final class Testbed extends BenchHarness {
     private static final int WORKER_MEMORY_MB = 8_192;
     private static final String WORKER = "worker-0";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

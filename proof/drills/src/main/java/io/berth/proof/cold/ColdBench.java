@@ -2,7 +2,7 @@ package io.berth.proof.cold;
 
 import io.berth.bench.latency.RoundRunner.Measurement;
 import io.berth.errors.Failure;
-import io.berth.proof.harness.Harness;
+import io.berth.proof.rounds.BenchHarness;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Measures cold calls over HTTP. Each build has a cluster of its own, and they take turns. */
-public final class ColdBench extends Harness {
+public final class ColdBench extends BenchHarness {
     private static final int BURST = 60;
     private static final int WARM_UP_CALLS = 3;
     private static final String FUNCTION = "cold";

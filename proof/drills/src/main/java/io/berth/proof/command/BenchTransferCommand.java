@@ -3,7 +3,7 @@ package io.berth.proof.command;
 import io.berth.bench.Target;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ReportingCommand;
-import io.berth.proof.harness.Harness;
+import io.berth.proof.rounds.BenchHarness;
 import io.berth.proof.transfer.TransferBench;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -30,7 +30,9 @@ public final class BenchTransferCommand extends ReportingCommand {
         Checks.range("--rounds", rounds, 1, 1_000);
         final List<Target> targets =
                 Benchmarks.measure(
-                        output, Harness::new, harness -> TransferBench.measure(harness, rounds));
+                        output,
+                        BenchHarness::new,
+                        harness -> TransferBench.measure(harness, rounds));
         BenchHeartCommand.print(targets, out);
         writeJson(Benchmarks.report(targets));
     }

@@ -9,6 +9,7 @@ import io.berth.ops.local.ClassArchive;
 import io.berth.ops.output.JsonReport;
 import io.berth.proof.demo.Demo;
 import io.berth.proof.demo.DemoReport;
+import io.berth.proof.harness.BookingOptions;
 import io.berth.proof.output.PlotFile;
 import io.berth.proof.trace.AzureTraceReader;
 import io.berth.proof.trace.ReplayPlan;

@@ -15,6 +15,7 @@ import io.berth.proof.drill.ClientDrills;
 import io.berth.proof.drill.Drills;
 import io.berth.proof.drill.FleetDrill;
 import io.berth.proof.events.EventDrills;
+import io.berth.proof.harness.BookingOptions;
 import io.berth.proof.harness.Drill;
 import io.berth.proof.harness.DrillReport;
 import io.berth.proof.harness.DrillRunner;

@@ -8,6 +8,7 @@ import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ConnectOptions;
 import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.output.JsonReport;
+import io.berth.proof.harness.BookingOptions;
 import io.berth.proof.output.PlotFile;
 import io.berth.proof.replay.ReplayOptions;
 import io.berth.proof.replay.ReplayReport;

@@ -14,8 +14,8 @@ import io.berth.events.StoreLimits;
 import io.berth.invoker.Invocation;
 import io.berth.ops.local.LocalProcess;
 import io.berth.proof.front.HttpCaller;
-import io.berth.proof.harness.Harness;
 import io.berth.proof.process.ProcessFunctions;
+import io.berth.proof.rounds.BenchHarness;
 import io.berth.proof.watch.ProcFiles;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ import java.util.stream.LongStream;
  * Measures an event store of three members, beside its floor and other brokers, in alternating
  * turns.
  */
-public final class EventBench extends Harness {
+public final class EventBench extends BenchHarness {
     private static final String TENANT = "default";
 
     /** The function whose events only wait. */

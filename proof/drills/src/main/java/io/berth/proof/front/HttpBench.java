@@ -1,11 +1,11 @@
 package io.berth.proof.front;
 
 import io.berth.ops.local.LocalClusterContext;
-import io.berth.proof.harness.Harness;
+import io.berth.proof.rounds.BenchHarness;
 import java.util.function.Consumer;
 
 /** A benchmark that loads front ends with wrk, in turns. */
-abstract class HttpBench extends Harness {
+abstract class HttpBench extends BenchHarness {
     static final String TENANT = "default";
     private static final String BOTH_COMPILERS = "-XX:TieredStopAtLevel=4";
 

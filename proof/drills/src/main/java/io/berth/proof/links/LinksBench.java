@@ -5,6 +5,7 @@ import io.berth.bench.latency.PairedRatio;
 import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.errors.Failure;
 import io.berth.proof.harness.Harness;
+import io.berth.proof.rounds.BenchHarness;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 
 /** One part of {@code berth bench links}. It owns a harness for each of its clusters. */
-public abstract class LinksBench extends Harness {
+public abstract class LinksBench extends BenchHarness {
     /** The low rate of the parts, in calls a second. */
     public static final int LOW_RATE = 200;
 

@@ -11,7 +11,7 @@ import io.berth.client.protocol.ClientSettings;
 import io.berth.code.FunctionRuntime;
 import io.berth.errors.Failure;
 import io.berth.ops.local.LocalClusterContext;
-import io.berth.proof.harness.Harness;
+import io.berth.proof.rounds.BenchHarness;
 import io.berth.proof.watch.ProcFiles;
 import io.berth.worker.runtime.HostPrograms;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /**
  * Compares bursts of sleeping calls in multi-slot sandboxes with one synthetic sandbox per call.
  */
-public final class PerSandboxBench extends Harness {
+public final class PerSandboxBench extends BenchHarness {
     private static final String TENANT = "bench";
     private static final int SLOTS = AdminClient.MAX_PER_SANDBOX;
     private static final int MEMORY_MB = 128;

@@ -11,8 +11,8 @@ import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.FunctionJar;
-import io.berth.proof.harness.Harness;
 import io.berth.proof.latency.EmptyHandler;
+import io.berth.proof.rounds.BenchHarness;
 import io.berth.worker.runtime.HostPrograms;
 import io.berth.worker.runtime.Interpreter;
 import java.io.IOException;
@@ -27,7 +27,7 @@ import java.util.stream.LongStream;
 /**
  * Measures warm calls and cold starts of sandbox processes, in alternation with their baselines.
  */
-public final class ProcessBench extends Harness {
+public final class ProcessBench extends BenchHarness {
     private static final String TENANT = "bench";
     private static final String IN_WORKER = "in-worker";
     private static final byte[] PAYLOAD = "[\"a small event\"]".getBytes(UTF_8);

@@ -14,6 +14,8 @@ import io.berth.packaging.RuntimeChoice;
 import io.berth.packaging.SourceTree;
 import io.berth.proof.harness.Drill;
 import io.berth.proof.harness.FunctionJar;
+import io.berth.proof.load.EchoScript;
+import io.berth.proof.soak.ScriptStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -24,8 +26,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Gives the functions of drills and measurements code that runs in a process. */
-public final class ProcessFunctions {
-    private ProcessFunctions() {}
+public final class ProcessFunctions implements ScriptStore {
+    @Override
+    public FunctionSettings store(
+            final LocalCluster cluster, final FunctionSettings function, final EchoScript script) {
+        return script(cluster, function, script.runtime(), script.source());
+    }
 
     /** Returns a variant of the drill in which each sandbox is a process. */
     public static Drill inProcesses(final Drill drill) {

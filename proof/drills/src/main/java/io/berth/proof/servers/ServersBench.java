@@ -13,7 +13,7 @@ import io.berth.proof.balance.PeerSettings;
 import io.berth.proof.front.HttpCaller;
 import io.berth.proof.front.Turn;
 import io.berth.proof.front.Wrk;
-import io.berth.proof.harness.Harness;
+import io.berth.proof.rounds.BenchHarness;
 import io.berth.routes.HostNames;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.PayloadFormat;
@@ -33,7 +33,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /** Compares attached servers behind Berth with the same servers behind HAProxy and nginx. */
-public final class ServersBench extends Harness {
+public final class ServersBench extends BenchHarness {
     static final String TENANT = "default";
 
     private static final String FUNCTION = "servers";

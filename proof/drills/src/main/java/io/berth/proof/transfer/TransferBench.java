@@ -6,6 +6,7 @@ import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;
+import io.berth.proof.rounds.BenchHarness;
 import io.berth.wire.PayloadLimits;
 import java.util.Arrays;
 import java.util.List;
@@ -23,7 +24,7 @@ public final class TransferBench {
     private TransferBench() {}
 
     /** Runs the benchmark. Each round has 3 s without transfers and 3 s with transfers. */
-    public static List<Target> measure(final Harness harness, final int rounds) {
+    public static List<Target> measure(final BenchHarness harness, final int rounds) {
         final LocalCluster cluster =
                 harness.start(
                         new LocalClusterContext()
@@ -69,7 +70,7 @@ public final class TransferBench {
     }
 
     private static Target disturbance(
-            final Harness harness, final TransferLoad load, final int rounds) {
+            final BenchHarness harness, final TransferLoad load, final int rounds) {
         final Histogram alone = new Histogram(3);
         final Histogram beside = new Histogram(3);
         harness.rounds(0, rounds)

@@ -1,4 +1,4 @@
-package io.berth.proof.command;
+package io.berth.proof.failover;
 
 import io.berth.concurrent.Cleanup;
 import io.berth.errors.Failure;
@@ -10,10 +10,7 @@ import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.local.Signal;
 import io.berth.ops.output.Choices;
 import io.berth.ops.output.JsonReport;
-import io.berth.proof.failover.FailoverBench;
-import io.berth.proof.failover.FailoverPlot;
-import io.berth.proof.failover.FailoverReport;
-import io.berth.proof.failover.FailoverSettings;
+import io.berth.proof.harness.BookingOptions;
 import io.berth.proof.output.PlotFile;
 import java.nio.file.Path;
 import java.time.Duration;

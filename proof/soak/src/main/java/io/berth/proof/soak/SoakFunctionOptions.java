@@ -1,15 +1,14 @@
-package io.berth.proof.command;
+package io.berth.proof.soak;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.code.FileTrees;
 import io.berth.config.TextFile;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.FunctionOptions;
 import io.berth.ops.cli.InputFile;
-import io.berth.packaging.SourceTree;
-import io.berth.proof.soak.OwnFunction;
 import io.berth.wire.PayloadLimits;
 import java.io.IOException;
 import java.net.URI;
@@ -161,7 +160,7 @@ final class SoakFunctionOptions {
             for (final Path file : entries.sorted().toList()) {
                 if (Files.isRegularFile(file)
                         && !file.getFileName().toString().startsWith(".")
-                        && !SourceTree.isLeftOut(file)) {
+                        && !FileTrees.isLeftByATool(file)) {
                     payloads.add(InputFile.read(file, PayloadLimits.WHOLE, "a payload"));
                     bytes += payloads.get(payloads.size() - 1).length;
                     Checks.check(

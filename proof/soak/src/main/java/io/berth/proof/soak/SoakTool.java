@@ -28,7 +28,6 @@ import io.berth.proof.load.FunctionMix;
 import io.berth.proof.load.HttpLoadTarget;
 import io.berth.proof.load.LoadTarget;
 import io.berth.proof.load.PlacementGap;
-import io.berth.proof.process.ProcessFunctions;
 import io.berth.proof.watch.ResourceWatch;
 import io.berth.proof.watch.WatchedProcess;
 import io.berth.worker.history.HistoryException;
@@ -339,9 +338,7 @@ public final class SoakTool extends Harness {
     /** Gives the function its code, if it runs in processes. */
     private FunctionSettings withCode(final FunctionSettings function) {
         final EchoScript script = settings.script();
-        return script == null
-                ? function
-                : ProcessFunctions.script(cluster(), function, script.runtime(), script.source());
+        return script == null ? function : ScriptStore.find().store(cluster(), function, script);
     }
 
     private ResourceWatch watch(final LocalCluster cluster) {

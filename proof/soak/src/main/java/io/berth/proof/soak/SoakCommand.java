@@ -1,4 +1,4 @@
-package io.berth.proof.command;
+package io.berth.proof.soak;
 
 import io.berth.client.ClusterHandle;
 import io.berth.concurrent.Cleanup;
@@ -8,14 +8,9 @@ import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ConnectOptions;
 import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.output.JsonReport;
+import io.berth.proof.harness.BookingOptions;
 import io.berth.proof.load.EchoScript;
 import io.berth.proof.output.PlotFile;
-import io.berth.proof.soak.OwnFunction;
-import io.berth.proof.soak.SoakPlot;
-import io.berth.proof.soak.SoakResult;
-import io.berth.proof.soak.SoakSettings;
-import io.berth.proof.soak.SoakTool;
-import io.berth.proof.soak.Threshold;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -240,6 +235,8 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
         Checks.check(load.tenants == 1, "--runtime uses one tenant: omit --tenants");
         Checks.check(
                 history == null, "a front end records no history: omit --history or --runtime");
+        // This refuses before a cluster is started.
+        ScriptStore.find();
         return EchoScript.valueOf(name);
     }
 

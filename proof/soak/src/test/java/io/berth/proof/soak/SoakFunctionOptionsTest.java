@@ -1,4 +1,4 @@
-package io.berth.proof.command;
+package io.berth.proof.soak;
 
 import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;

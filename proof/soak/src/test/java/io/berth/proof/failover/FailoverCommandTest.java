@@ -1,4 +1,4 @@
-package io.berth.proof.command;
+package io.berth.proof.failover;
 
 import static io.berth.testing.Berth.BERTH;
 import static org.junit.jupiter.api.Assertions.assertEquals;

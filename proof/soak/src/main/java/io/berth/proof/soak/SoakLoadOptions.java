@@ -1,11 +1,9 @@
-package io.berth.proof.command;
+package io.berth.proof.soak;
 
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.DurationConverter;
 import io.berth.proof.load.FunctionMix;
 import io.berth.proof.load.RateShape;
-import io.berth.proof.soak.SoakSchedule;
-import io.berth.proof.soak.SoakTool;
 import io.berth.worker.sandbox.SyntheticPayload;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;

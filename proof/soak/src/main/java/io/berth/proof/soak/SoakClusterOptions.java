@@ -1,9 +1,8 @@
-package io.berth.proof.command;
+package io.berth.proof.soak;
 
 import io.berth.ops.cli.Checks;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.failover.FailoverSettings;
-import io.berth.proof.soak.SoakSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -1,6 +1,5 @@
 package io.berth.proof.harness;
 
-import io.berth.bench.latency.RoundRunner;
 import io.berth.client.CellStatus;
 import io.berth.client.FunctionSettings;
 import io.berth.client.InvocationInfo;
@@ -86,19 +85,6 @@ public class Harness implements AutoCloseable {
     /** Reports a progress line, formatted with {@link String#format}. */
     public final void step(final String what, final Object... arguments) {
         steps.accept(arguments.length == 0 ? what : String.format(Locale.ROOT, what, arguments));
-    }
-
-    /**
-     * Returns a benchmark's runner, which reports its progress here and stops when this is closed.
-     */
-    public final RoundRunner rounds(final int warmUps, final int rounds) {
-        return new RoundRunner(
-                warmUps,
-                rounds,
-                line -> {
-                    failIfClosed();
-                    step(line);
-                });
     }
 
     // ---- the cluster

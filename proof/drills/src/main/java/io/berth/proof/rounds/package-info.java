@@ -1,0 +1,2 @@
+/** Runs the rounds of a benchmark on a local cluster. */
+package io.berth.proof.rounds;
