@@ -21,42 +21,26 @@
     <module>sbe-schemas</module>
     <module>libraries/media-driver</module>
     <module>libraries/control</module>
-    <module>lambda/isolation</module>
     <module>client</module>
     <module>libraries/code-store</module>
     <module>libraries/authority</module>
     <module>cluster-node</module>
     <module>libraries/function-api</module>
-    <module>lambda/event-client</module>
     <module>libraries/invoker</module>
     <module>libraries/http-routes</module>
-    <module>lambda/images</module>
     <module>libraries/catalog</module>
-    <module>lambda/functions</module>
-    <module>lambda/templates</module>
-    <module>lambda/builds</module>
-    <module>lambda/deployments</module>
     <module>services/worker</module>
-    <module>lambda/runtimes</module>
     <module>libraries/worker-library</module>
     <module>services/front-end</module>
-    <module>lambda/api</module>
-    <module>lambda/event-store</module>
     <module>services/registry</module>
     <module>services/relay</module>
     <module>proof/test-cluster</module>
     <module>ops-scripts</module>
-    <module>lambda/commands</module>
     <module>proof/history</module>
     <module>proof/soak</module>
     <module>proof/simulation</module>
     <module>proof/benchmarks</module>
-    <module>proof/drills</module>
-    <module>proof/fuzz-tests</module>
-    <module>proof/brokers</module>
-    <module>proof/system-tests</module>
     <module>ops-scripts/distribution</module>
-    <module>lambda/distribution</module>
   </modules>
 
   <properties>
@@ -349,6 +333,29 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- The Lambda platform, and the proofs that need it. -P!lambda builds the balancer alone. -->
+      <id>lambda</id>
+      <activation><file><exists>${basedir}/lambda</exists></file></activation>
+      <modules>
+        <module>lambda/isolation</module>
+        <module>lambda/event-client</module>
+        <module>lambda/images</module>
+        <module>lambda/functions</module>
+        <module>lambda/templates</module>
+        <module>lambda/builds</module>
+        <module>lambda/deployments</module>
+        <module>lambda/runtimes</module>
+        <module>lambda/api</module>
+        <module>lambda/event-store</module>
+        <module>lambda/commands</module>
+        <module>proof/drills</module>
+        <module>proof/fuzz-tests</module>
+        <module>proof/brokers</module>
+        <module>proof/system-tests</module>
+        <module>lambda/distribution</module>
+      </modules>
+    </profile>
     <profile>
       <id>linux-x86-64</id>
       <activation>

@@ -10,18 +10,25 @@
   </parent>
   <artifactId>simulation</artifactId>
 
+  <properties>
+    <berth.untested>%regex[.*/(events/.*|EventMutantsTest.java)]</berth.untested>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>history</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>cluster-node</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>worker</artifactId></dependency>
-    <dependency><groupId>io.berth</groupId><artifactId>event-store</artifactId><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>support</artifactId></dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration><testExcludes><testExclude>${berth.untested}</testExclude></testExcludes></configuration>
+      </plugin>
       <plugin>
         <!-- Simulations run on virtual time, so the methods of a test class can share the processors. -->
         <artifactId>maven-surefire-plugin</artifactId>
@@ -39,4 +46,16 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Adds the simulation of the event store, which belongs to the platform. -->
+      <id>lambda</id>
+      <activation><file><exists>${basedir}/../../lambda</exists></file></activation>
+      <properties><berth.untested>nothing</berth.untested></properties>
+      <dependencies>
+        <dependency><groupId>io.berth</groupId><artifactId>event-store</artifactId><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
