@@ -53,7 +53,7 @@ final class AdminAnswers {
     private final Map<Long, String> problems = new HashMap<>();
 
     /** The cluster's feature level according to the last status response. */
-    int featureLevel;
+    int featureLevel = 1;
 
     /** Session usage, which arrives just before the status that it belongs to. */
     private SessionUse sessions;

@@ -5,6 +5,7 @@ import static io.berth.client.AdminNames.checkName;
 import static io.berth.client.AdminNames.checkNewName;
 
 import io.berth.config.JdkAccess;
+import io.berth.migration.LevelRule;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.CancelInvocationEncoder;
@@ -34,7 +35,6 @@ import io.berth.schemas.protocol.QueryStatusEncoder;
 import io.berth.schemas.protocol.RaiseCellEpochEncoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.RestoreZoneEncoder;
-import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SetBookingsEncoder;
 import io.berth.schemas.protocol.SetFeatureLevelEncoder;
 import io.berth.schemas.protocol.SetLeaseEncoder;
@@ -47,7 +47,6 @@ import io.berth.schemas.protocol.StatusReplyDecoder;
 import io.berth.schemas.protocol.TenantPageDecoder;
 import io.berth.schemas.protocol.UndrainWorkerEncoder;
 import io.berth.schemas.protocol.WorkerPageDecoder;
-import io.berth.wire.MicroVms;
 import io.berth.wire.NameText;
 import io.berth.wire.RecordFields;
 import java.time.Duration;
@@ -68,10 +67,6 @@ public final class AdminClient implements AutoCloseable {
     private static final int DEFAULT_TENANT_QUEUE = 100_000;
     private static final int MAX_CELL_EPOCH = 127;
     private static final int MAX_ZONE = 63;
-    private static final AdminReply UNSUPPORTED =
-            new AdminReply(0, 0, RejectReason.UNSUPPORTED_VERSION);
-
-    private static final int AUDIT_LEVEL = 3;
 
     private final AdminQuestions questions;
 
@@ -118,8 +113,7 @@ public final class AdminClient implements AutoCloseable {
 
     /**
      * Creates or updates a function. A change that affects its sandboxes creates a new revision. A
-     * new name must be valid in every API. A PROCESS function needs feature level 2, and otherwise
-     * gets UNSUPPORTED_VERSION.
+     * new name must be valid in every API.
      */
     public AdminReply createFunction(final FunctionSettings settings) {
         final String tenant = settings.tenant();
@@ -136,9 +130,7 @@ public final class AdminClient implements AutoCloseable {
                 name,
                 NameText.fault(name),
                 () -> describeFunction(tenant, name) != null);
-        if (settings.kind() == SandboxKind.PROCESS && !knowsBookings()) {
-            return UNSUPPORTED;
-        }
+
         final CreateFunctionEncoder message = questions.begin(new CreateFunctionEncoder());
         return AdminException.deploying(
                 settings,
@@ -147,8 +139,7 @@ public final class AdminClient implements AutoCloseable {
 
     /**
      * Sets whether a function gets bookings, and revokes those no longer allowed. This creates no
-     * revision, and {@link #createFunction} preserves the mode. Below feature level 2, the reply is
-     * UNSUPPORTED_VERSION.
+     * revision, and {@link #createFunction} preserves the mode.
      */
     public AdminReply setBookings(final String tenant, final String name, final BookingMode mode) {
         checkName("tenant", tenant);
@@ -156,17 +147,14 @@ public final class AdminClient implements AutoCloseable {
         if (mode.value() > BookingMode.OFF.value()) {
             throw new IllegalArgumentException("mode must be AUTO, ON or OFF: " + mode);
         }
-        if (!knowsBookings()) {
-            return UNSUPPORTED;
-        }
+
         final SetBookingsEncoder message = questions.begin(new SetBookingsEncoder());
         return questions.command("set bookings", message.mode(mode).tenant(tenant).name(name));
     }
 
     /**
      * Sets how many concurrent calls each sandbox of a function accepts, and replaces sandboxes
-     * that have a different limit. {@link #createFunction} preserves the value. Below feature level
-     * 2, the reply is UNSUPPORTED_VERSION.
+     * that have a different limit. {@link #createFunction} preserves the value.
      *
      * @param calls 1 to {@value #MAX_PER_SANDBOX}.
      */
@@ -177,9 +165,6 @@ public final class AdminClient implements AutoCloseable {
             throw new IllegalArgumentException(
                     "calls per sandbox must be 1 to " + MAX_PER_SANDBOX + ": " + calls);
         }
-        if (!knowsBookings()) {
-            return UNSUPPORTED;
-        }
 
         final SetPerSandboxEncoder message = questions.begin(new SetPerSandboxEncoder());
         return questions.command(
@@ -188,15 +173,12 @@ public final class AdminClient implements AutoCloseable {
 
     /** The feature level in force, which decides what the cluster supports. */
     public int featureLevel() {
-        status();
-        return questions.answers.featureLevel;
+        return questions.featureLevel();
     }
 
-    /**
-     * Whether the feature level is at least 2. Below that, requests about bookings go unanswered.
-     */
+    /** Whether the cluster supports bookings, as it does under every leader of this release. */
     public boolean knowsBookings() {
-        return featureLevel() >= 2;
+        return LevelRule.BOOKINGS.appliesAt(featureLevel());
     }
 
     /** Returns the API for the leader's records of recent calls. */
@@ -267,26 +249,20 @@ public final class AdminClient implements AutoCloseable {
         return new AdminTenants(this, questions).set(tenant, concurrencyLimit, weight, maxQueued);
     }
 
-    /**
-     * Sets limits and quotas in one step. Below feature level 3, the reply is UNSUPPORTED_VERSION.
-     */
+    /** Sets limits and quotas in one step. */
     public AdminReply setTenant(
             final String tenant,
             final long concurrencyLimit,
             final int weight,
             final long maxQueued,
             final TenantQuotas quotas) {
-        return featureLevel() < 3
-                ? UNSUPPORTED
-                : new AdminTenants(this, questions)
-                        .set(tenant, concurrencyLimit, weight, maxQueued, quotas);
+        return new AdminTenants(this, questions)
+                .set(tenant, concurrencyLimit, weight, maxQueued, quotas);
     }
 
-    /** Sets whether a new or known tenant's code runs only in micro-VMs. Needs feature level 4. */
+    /** Sets whether a new or known tenant's code runs only in micro-VMs. */
     public AdminReply requireMicroVms(final String tenant, final boolean areRequired) {
-        return featureLevel() < MicroVms.LEVEL
-                ? UNSUPPORTED
-                : new AdminTenants(this, questions).requireMicroVms(tenant, areRequired);
+        return new AdminTenants(this, questions).requireMicroVms(tenant, areRequired);
     }
 
     /** Returns the tenant, or null if it does not exist. */
@@ -323,32 +299,26 @@ public final class AdminClient implements AutoCloseable {
 
     /**
      * Sets how long booked calls continue without a leader. A longer lease delays the detection of
-     * a dead worker by as much. Below feature level 2, the reply is UNSUPPORTED_VERSION.
+     * a dead worker by as much.
      *
      * @param lease from {@link PolicyInfo.Lease#shortestNs} to 30 s.
      */
     public AdminReply setLease(final Duration lease) {
-        if (!knowsBookings()) {
-            return UNSUPPORTED;
-        }
+
         final SetLeaseEncoder message = questions.begin(new SetLeaseEncoder());
         return questions.command("set the lease", message.leaseNs(lease.toNanos()));
     }
 
-    /** Sets how long standing bookings serve without a leader: 0 to 1 hour. Needs level 4. */
+    /** Sets how long standing bookings serve without a leader: 0 to 1 hour. */
     public AdminReply setOutage(final Duration outage) {
-        if (featureLevel() < 4) {
-            return UNSUPPORTED;
-        }
+
         final SetOutageEncoder message = questions.begin(new SetOutageEncoder());
         return questions.command("set the outage policy", message.outageNs(outage.toNanos()));
     }
 
-    /** Sets the payload limit, 0 to 6,291,556 bytes. UNSUPPORTED_VERSION below feature level 2. */
+    /** Sets the payload limit, 0 to 6,291,556 bytes. */
     public AdminReply setMaxPayload(final int length) {
-        if (!knowsBookings()) {
-            return UNSUPPORTED;
-        }
+
         final SetMaxPayloadEncoder message = questions.begin(new SetMaxPayloadEncoder());
         return questions.command("set the maximum payload size", message.maxPayloadLength(length));
     }
@@ -433,11 +403,9 @@ public final class AdminClient implements AutoCloseable {
                 PageOfInvocationsDecoder.TEMPLATE_ID);
     }
 
-    /** Returns the clients that are holding calls; the list is empty below feature level 2. */
+    /** Returns the clients that are holding calls. */
     public List<HeldCallsInfo> listHeldCalls() {
-        if (!knowsBookings()) {
-            return List.of();
-        }
+
         return questions.pages(
                 "list held calls",
                 cursor -> questions.begin(new ListHeldCallsEncoder()).cursor(cursor),
@@ -527,16 +495,11 @@ public final class AdminClient implements AutoCloseable {
 
     /**
      * Runs changes whose audit log entries name an access key in addition to this client's own key.
-     * Below feature level 3 there is no audit log, and the changes are simply applied.
      *
      * @param accessKeyId the user who requested the changes, or empty.
      */
     public <T> T onBehalfOf(final String accessKeyId, final Supplier<T> changes) {
-        if (!accessKeyId.isEmpty()
-                && (questions.answers.featureLevel >= AUDIT_LEVEL
-                        || featureLevel() >= AUDIT_LEVEL)) {
-            questions.onBehalfOf(accessKeyId);
-        }
+        questions.onBehalfOf(accessKeyId);
         try {
             return changes.get();
         } finally {
@@ -546,7 +509,7 @@ public final class AdminClient implements AutoCloseable {
 
     /** Returns the API for keys and their permissions. */
     public AdminKeys keys() {
-        return new AdminKeys(this, questions);
+        return new AdminKeys(questions);
     }
 
     /**
@@ -574,6 +537,6 @@ public final class AdminClient implements AutoCloseable {
 
     /** Returns the commands for the servers of functions. */
     public AdminServers servers() {
-        return new AdminServers(this, questions);
+        return new AdminServers(questions);
     }
 }

@@ -1,7 +1,6 @@
 package io.berth.client;
 
 import io.berth.schemas.protocol.DescribeTenantDocumentEncoder;
-import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SetTenantDocumentEncoder;
 import io.berth.schemas.protocol.TenantDocumentDecoder;
 import io.berth.wire.NameText;
@@ -25,9 +24,7 @@ public final class AdminDocuments {
     /** Returns the digest, or an empty string if there is no document or no such tenant. */
     public String read(final String tenant) {
         AdminNames.checkName("tenant", tenant);
-        if (client.featureLevel() < FEATURE_LEVEL) {
-            return "";
-        }
+
         return questions.info(
                 "read the tenant's document",
                 questions.begin(new DescribeTenantDocumentEncoder()).tenant(tenant),
@@ -36,8 +33,7 @@ public final class AdminDocuments {
 
     /**
      * Replaces the digest if it is still {@code expected}, and creates the tenant if necessary. The
-     * reply is ALREADY_EXISTS if it has changed since it was read, and UNSUPPORTED_VERSION below
-     * {@link #FEATURE_LEVEL}.
+     * reply is ALREADY_EXISTS if it has changed since it was read.
      *
      * @param digest must never have been the tenant's before, or a delayed resend of an earlier
      *     change could apply again.
@@ -53,9 +49,7 @@ public final class AdminDocuments {
                 () ->
                         tenant.equals(NameText.CLUSTER_TENANT)
                                 || client.describeTenant(tenant) != null);
-        if (client.featureLevel() < FEATURE_LEVEL) {
-            return new AdminReply(0, 0, RejectReason.UNSUPPORTED_VERSION);
-        }
+
         return questions.command(
                 "change the tenant's document",
                 questions

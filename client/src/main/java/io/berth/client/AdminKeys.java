@@ -21,17 +21,16 @@ public final class AdminKeys {
      */
     public record Listing(AccessList list, long sessionsWithoutKey) {}
 
-    private final AdminClient client;
     private final AdminQuestions questions;
 
-    AdminKeys(final AdminClient client, final AdminQuestions questions) {
-        this.client = client;
+    AdminKeys(final AdminQuestions questions) {
+
         this.questions = questions;
     }
 
     /** Changes the keys. All nodes apply the change at the same Raft log entry. */
     public void change(final KeyOrder order) {
-        checkLevel();
+
         final String problem =
                 ask("change keys", order.write(questions.buffer), KeysChangedDecoder.TEMPLATE_ID);
         if (!problem.isEmpty()) {
@@ -41,7 +40,7 @@ public final class AdminKeys {
 
     /** Returns all keys. */
     public Listing list() {
-        checkLevel();
+
         AccessList list = AccessList.OPEN;
         long cursor = 0;
         while (true) {
@@ -62,12 +61,6 @@ public final class AdminKeys {
         final byte[] copy = new byte[KeyPages.decoder(from, offset).sbeSkip().limit() - offset];
         from.getBytes(offset, copy);
         return KeyPages.decoder(new UnsafeBuffer(copy), 0);
-    }
-
-    private void checkLevel() {
-        if (!client.knowsBookings()) {
-            throw new AdminException("keys need feature level 2: see berth cluster status");
-        }
     }
 
     private <T> T ask(final String what, final int length, final int templateId) {

@@ -1,7 +1,14 @@
 package io.berth.client;
 
+import io.berth.migration.LevelRule;
 import io.berth.schemas.protocol.AdminResultDecoder;
+import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
+import io.berth.schemas.protocol.QueryStatusEncoder;
+import io.berth.schemas.protocol.RejectReason;
+import io.berth.schemas.protocol.SetFeatureLevelDecoder;
+import io.berth.schemas.protocol.StatusReplyDecoder;
+import io.berth.wire.Downgrade;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +73,35 @@ final class AdminQuestions implements AutoCloseable {
 
     /** Sends the first {@code length} bytes of the buffer as a request and returns the response. */
     Object ask(final String what, final int length, final int templateId) {
-        return link.ask(what, buffer, length, timeoutNs, templateId);
+        final int version = Downgrade.versionOf(buffer);
+        final boolean raisesLevel =
+                new MessageHeaderDecoder().wrap(buffer, 0).templateId()
+                        == SetFeatureLevelDecoder.TEMPLATE_ID;
+        // The nodes would not respond to a message of a schema version above their feature level.
+        if (raisesLevel || version <= answers.featureLevel || version <= featureLevel()) {
+            return link.ask(what, buffer, length, timeoutNs, templateId);
+        }
+        if (LevelRule.isOld(answers.featureLevel)) {
+            throw new AdminException(
+                    what
+                            + ": the cluster is at feature level "
+                            + answers.featureLevel
+                            + ": restart its nodes with this release, which raises the level ('berth cluster rolling-restart --nodes-only')");
+        }
+        return new AdminReply(0, 0, RejectReason.UNSUPPORTED_VERSION);
+    }
+
+    /** Asks for the feature level in force, without using the shared buffer. */
+    int featureLevel() {
+        final ExpandableArrayBuffer query = new ExpandableArrayBuffer();
+        final int length =
+                new QueryStatusEncoder()
+                        .wrapAndApplyHeader(query, 0, new MessageHeaderEncoder())
+                        .limit();
+        accepted(
+                "status",
+                link.ask("status", query, length, timeoutNs, StatusReplyDecoder.TEMPLATE_ID));
+        return answers.featureLevel;
     }
 
     void onBehalfOf(final String accessKeyId) {

@@ -1,9 +1,9 @@
 package io.berth.client;
 
+import io.berth.migration.LevelRule;
 import io.berth.schemas.protocol.AdminResultDecoder;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.ChangeServerEncoder;
-import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.ServerAction;
 import io.berth.wire.Downgrade;
 import io.berth.wire.ServerAddress;
@@ -15,11 +15,11 @@ import io.berth.wire.StructureCheck;
  * function must have the kind SERVER. A command for an unknown server is rejected with NO_SERVER.
  */
 public final class AdminServers {
-    private final AdminClient client;
+
     private final AdminQuestions questions;
 
-    AdminServers(final AdminClient client, final AdminQuestions questions) {
-        this.client = client;
+    AdminServers(final AdminQuestions questions) {
+
         this.questions = questions;
     }
 
@@ -65,10 +65,8 @@ public final class AdminServers {
             final String address,
             final String check,
             final boolean sendsName) {
-        final int version = sendsName ? ServerLimits.POOL_LEVEL : ServerLimits.LEVEL;
-        if (client.featureLevel() < version) {
-            return new AdminReply(0, 0, RejectReason.UNSUPPORTED_VERSION);
-        }
+        final int version = sendsName ? ServerLimits.POOL_LEVEL : LevelRule.SERVERS.level();
+
         final ChangeServerEncoder message =
                 questions
                         .begin(new ChangeServerEncoder())

@@ -16,7 +16,7 @@ record AdminTenants(AdminClient client, AdminQuestions questions) {
             final int weight,
             final long maxQueued) {
         final SetTenantEncoder message = tenantMessage(tenant, concurrencyLimit, weight, maxQueued);
-        // Schema version 2 leaves the quotas unchanged, and every feature level accepts it.
+        // Schema version 2 leaves the quotas unchanged.
         final int length =
                 new Downgrade(StructureCheck.protocol()).to(2, questions.buffer, message.limit());
         return (AdminReply) questions.ask("set tenant", length, AdminResultDecoder.TEMPLATE_ID);

@@ -1,6 +1,5 @@
 package io.berth.client;
 
-import io.berth.schemas.protocol.AdminResultDecoder;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.ChangeFunctionEncoder;
@@ -11,12 +10,10 @@ import io.berth.schemas.protocol.HandoverStep;
 import io.berth.schemas.protocol.ListVersionsEncoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.VersionPageDecoder;
-import io.berth.wire.Downgrade;
 import io.berth.wire.NameText;
 import io.berth.wire.Qualifier;
 import io.berth.wire.RecordFields;
 import io.berth.wire.Route;
-import io.berth.wire.StructureCheck;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -46,13 +43,11 @@ public final class AdminVersions {
         this.questions = questions;
     }
 
-    /** Reads a function's versions. Throws below feature level 2, or if the name is a version's. */
+    /** Reads a function's versions. Throws if the name is a version's. */
     public FunctionVersions read(final String tenant, final String name) {
         AdminNames.checkName("tenant", tenant);
         AdminNames.checkFunction(name);
-        if (!client.knowsBookings()) {
-            throw new AdminException("versions need feature level 2: see berth cluster status");
-        }
+
         for (int i = 0; i < MAX_READS; i++) {
             final Page first = page(tenant, name, 0);
             final List<Qualifier> all = new ArrayList<>(first.items);
@@ -127,10 +122,7 @@ public final class AdminVersions {
         return deploy(read, settings, DeployOptions.NONE);
     }
 
-    /**
-     * Applies the settings and the options atomically, in one Raft log entry. Below {@link
-     * DeployOptions#FEATURE_LEVEL}, any option is rejected with UNSUPPORTED_VERSION.
-     */
+    /** Applies the settings and the options atomically, in one Raft log entry. */
     public AdminReply deploy(
             final FunctionVersions read,
             final FunctionSettings settings,
@@ -143,10 +135,7 @@ public final class AdminVersions {
                 () -> client.describeTenant(tenant) != null);
         AdminNames.checkNewName(
                 "function", settings.name(), NameText.fault(settings.name()), read::exists);
-        final int level = options.featureLevel();
-        if (level > 2 && client.featureLevel() < level) {
-            return new AdminReply(0, 0, RejectReason.UNSUPPORTED_VERSION);
-        }
+
         final DeployFunctionEncoder message =
                 RecordFields.write(settings, questions.begin(new DeployFunctionEncoder()))
                         .functionId(read.functionId())
@@ -160,16 +149,8 @@ public final class AdminVersions {
                         .isolatesTenantIds(
                                 options.isolatesTenantIds() ? BooleanType.TRUE : BooleanType.FALSE)
                         .document(read.document());
-        // The oldest form that has the options is the one that most clusters accept.
-        final int length =
-                new Downgrade(StructureCheck.protocol())
-                        .to(level, questions.buffer, message.limit());
         return AdminException.deploying(
-                settings,
-                () ->
-                        (AdminReply)
-                                questions.ask(
-                                        "deploy function", length, AdminResultDecoder.TEMPLATE_ID));
+                settings, () -> questions.command("deploy function", message));
     }
 
     /** Takes one step of a handover, and returns how many sandboxes are not ready yet. */

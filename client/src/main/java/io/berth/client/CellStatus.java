@@ -4,7 +4,7 @@ package io.berth.client;
  * Counts of the replicated state at one Raft log entry.
  *
  * @param sessions null if the leader's version does not report them.
- * @param bookings null below feature level 2.
+ * @param bookings the figures of bookings.
  */
 public record CellStatus(
         boolean initialised,

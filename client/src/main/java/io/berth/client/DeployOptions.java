@@ -1,7 +1,6 @@
 package io.berth.client;
 
 import io.berth.schemas.protocol.BookingMode;
-import io.berth.wire.ServerLimits;
 
 /**
  * The changes that a deployment applies together with a function's settings.
@@ -38,13 +37,5 @@ public record DeployOptions(
     /** Creates options that leave the isolation of tenants as it is. */
     public DeployOptions(final int perSandbox, final BookingMode bookings, final boolean publish) {
         this(perSandbox, bookings, publish, false);
-    }
-
-    /** Returns the lowest feature level that supports these options. */
-    int featureLevel() {
-        if (isolatesTenantIds) {
-            return ServerLimits.LEVEL;
-        }
-        return equals(NONE) ? 2 : FEATURE_LEVEL;
     }
 }

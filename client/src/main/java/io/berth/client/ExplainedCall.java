@@ -16,7 +16,7 @@ import io.berth.schemas.protocol.StopCause;
  * @param lastRun for a booking, the number of the last reported run.
  * @param askedZone the preferred zone; a value above 63 means any.
  * @param zone the zone of the call's worker.
- * @param load null if the leader is of release 0.2.
+ * @param load the CPU load at its placement, or null if the leader reports none.
  * @param server the server that got the call, or empty. Only an operator sees its URL.
  */
 public record ExplainedCall(

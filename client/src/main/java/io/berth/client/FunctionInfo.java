@@ -10,7 +10,7 @@ import io.berth.schemas.protocol.BookingMode;
  * @param spillOvers placements so far that exceeded the provisioned sandboxes.
  * @param scaleUpTokens sandboxes that may be started on demand now.
  * @param startProblem why the last start failed, or empty if it succeeded.
- * @param bookings null below feature level 2.
+ * @param bookings the figures of bookings.
  * @param perSandbox the maximum number of concurrent calls in one sandbox.
  */
 public record FunctionInfo(

@@ -15,10 +15,9 @@ import java.util.stream.Stream;
 
 /**
  * Starts the sandboxes that a change needs before booked traffic moves to them (rule 64). It waits
- * at most 10 s, and does nothing below feature level 4.
+ * at most 10 s.
  */
 public final class Handovers {
-    private static final int FEATURE_LEVEL = 4;
     private static final long LONGEST_WAIT_NS = 10_000_000_000L;
     private static final long POLL_NS = 50_000_000L;
 
@@ -118,10 +117,7 @@ public final class Handovers {
     }
 
     private List<Target> supported(final Stream<Target> targets) {
-        final List<Target> busy = targets.filter(target -> target.sandboxes > 0).toList();
-        return busy.isEmpty() || session.ask(AdminClient::featureLevel) < FEATURE_LEVEL
-                ? List.of()
-                : busy;
+        return targets.filter(target -> target.sandboxes > 0).toList();
     }
 
     private <T> T around(final List<FunctionInfo> functions, final Supplier<T> change) {

@@ -5,10 +5,10 @@ package io.berth.client;
  *
  * @param settings the settings of {@link AdminClient#setPolicy}.
  * @param evacuatedZones a bit set in which bit z means that zone z is evacuated.
- * @param storage null below feature level 2.
- * @param lease null below feature level 2.
- * @param maxPayloadLength the payload limit in bytes; null below feature level 2.
- * @param outageNs the value set by {@link AdminClient#setOutage}; null below feature level 4.
+ * @param storage when snapshots are taken.
+ * @param lease the workers' lease.
+ * @param maxPayloadLength the payload limit in bytes.
+ * @param outageNs the value set by {@link AdminClient#setOutage}.
  */
 public record PolicyInfo(
         PolicySettings settings,
@@ -25,7 +25,7 @@ public record PolicyInfo(
      */
     public record Lease(long leaseNs, long shortestNs) {}
 
-    /** Creates the policy of a cluster below feature level 4. */
+    /** Creates a policy without an outage policy. */
     public PolicyInfo(
             final PolicySettings settings,
             final long evacuatedZones,
@@ -35,7 +35,7 @@ public record PolicyInfo(
         this(settings, evacuatedZones, storage, lease, maxPayloadLength, null);
     }
 
-    /** Creates the policy of a cluster below feature level 2. */
+    /** Creates a policy with only its settings and zones. */
     public PolicyInfo(final PolicySettings settings, final long evacuatedZones) {
         this(settings, evacuatedZones, null, null, null);
     }

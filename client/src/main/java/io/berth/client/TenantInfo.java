@@ -10,8 +10,8 @@ package io.berth.client;
  * @param queued the number of queued calls.
  * @param reserved the total reserved concurrency of its functions.
  * @param unreservedInFlight the slots used by functions without reserved concurrency.
- * @param quotas none below feature level 3.
- * @param usedMemoryMb the memory of all its sandboxes; 0 below feature level 3.
+ * @param quotas its quotas of memory and code.
+ * @param usedMemoryMb the memory of all its sandboxes.
  * @param requiresMicroVms whether its code runs only in micro-VMs.
  */
 public record TenantInfo(

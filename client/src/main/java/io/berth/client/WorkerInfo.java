@@ -10,7 +10,7 @@ import io.berth.schemas.protocol.WorkerState;
  * @param suspect whether placement avoids it because starts failed there.
  * @param drained whether an operator has drained it, by name or by zone.
  * @param drainRemainingNs the time until its drain deadline, or -1 if there is none.
- * @param cpu its load; null below feature level 3, and for a worker that reports none.
+ * @param cpu its load; null for a worker that reports none.
  */
 public record WorkerInfo(
         long workerId,

@@ -1,10 +1,10 @@
 package io.berth.cluster;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.StateMachine;
 import io.berth.placement.message.ClientRequests.Expel;
 import io.berth.placement.message.EgressMessage;
 import io.berth.placement.snapshot.SnapshotSink;
-import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.ChangeKeysDecoder;
 import io.berth.schemas.protocol.KeyChange;
 import io.berth.schemas.protocol.KeyPageDecoder;
@@ -144,13 +144,12 @@ final class AccessControl {
         return false;
     }
 
-    /** Returns false at the first feature level, at which nodes may not support keys. */
     private boolean knowsKeys() {
-        return heart.featureLevel() > FeatureLevel.FIRST;
+        return LevelRule.KEYS.appliesAt(heart.featureLevel());
     }
 
     private boolean keepsAudit() {
-        return heart.featureLevel() >= AuditLog.LEVEL;
+        return LevelRule.AUDIT_LOG.appliesAt(heart.featureLevel());
     }
 
     private boolean is(final int templateId, final int length) {
@@ -219,7 +218,7 @@ final class AccessControl {
     /** Returns whether a node is deleting a removed member's key, so that its host can rejoin. */
     private boolean removesNode(final long sessionId, final KeyOrder order) {
         final Grant sender = rightsOf(sessionId).grant();
-        return heart.featureLevel() >= AccessView.NODE_REMOVAL_LEVEL
+        return LevelRule.NODE_REMOVAL.appliesAt(heart.featureLevel())
                 && sender != null
                 && sender.role() == KeyRole.NODE
                 && order.change() == KeyChange.WITHDRAW

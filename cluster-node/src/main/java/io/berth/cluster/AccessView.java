@@ -8,8 +8,6 @@ import java.util.function.Supplier;
 
 /** Shares the service's keys and sessions with the node's other threads. Thread-safe. */
 public final class AccessView {
-    /** The first feature level at which the keys of removed nodes are deleted from the list. */
-    public static final int NODE_REMOVAL_LEVEL = 3;
 
     private final Supplier<Identity> identity;
     private final Map<Long, byte[]> ticketHashes = new ConcurrentHashMap<>();

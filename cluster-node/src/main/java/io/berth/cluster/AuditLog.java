@@ -15,8 +15,6 @@ import java.util.function.Predicate;
  * thread may read.
  */
 public final class AuditLog {
-    /** The first feature level at which changes are recorded and snapshots hold them. */
-    public static final int LEVEL = 3;
 
     /** The maximum number of entries, across all tenants. */
     public static final int CAPACITY = 10_000;

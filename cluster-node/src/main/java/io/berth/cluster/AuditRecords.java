@@ -2,6 +2,7 @@ package io.berth.cluster;
 
 import static io.berth.schemas.protocol.MessageHeaderDecoder.BYTE_ORDER;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.snapshot.SnapshotSink;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
@@ -96,7 +97,7 @@ final class AuditRecords {
                 .blockLength(numbers.length * Long.BYTES)
                 .templateId(kind)
                 .schemaId(SCHEMA_ID)
-                .version(AuditLog.LEVEL);
+                .version(LevelRule.AUDIT_LOG.level());
         int length = BODY;
         for (final long number : numbers) {
             out.putLong(length, number, BYTE_ORDER);

@@ -1,7 +1,7 @@
 package io.berth.cluster;
 
 import io.berth.demand.DemandBoard;
-import io.berth.placement.state.FeatureLevel;
+import io.berth.migration.LevelRule;
 import io.berth.schemas.protocol.DemandDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
@@ -47,7 +47,7 @@ public final class DemandAdapter {
             final int offset,
             final int length,
             final int featureLevel) {
-        return featureLevel >= FeatureLevel.DEMAND
+        return LevelRule.DEMAND.appliesAt(featureLevel)
                 && length >= MessageHeaderDecoder.ENCODED_LENGTH
                 && received.wrap(message, offset).templateId() == DemandDecoder.TEMPLATE_ID
                 && structure.check(message, offset, length, featureLevel) == StructureCheck.OK;

@@ -8,19 +8,14 @@ import io.berth.placement.message.OperatorMessages.AdminResult;
 import io.berth.placement.message.OperatorMessages.CellEpochReply;
 import io.berth.placement.message.OperatorMessages.OperatorMessage;
 import io.berth.placement.message.OperatorPages.FunctionPage;
-import io.berth.placement.message.OperatorPages.InvocationPage;
-import io.berth.placement.message.Preface;
 import io.berth.placement.message.VersionMessages.FunctionRoute;
-import io.berth.placement.message.WorkerMessages.StartSandbox;
+import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.PlacedEncoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.RoutesChangedEncoder;
-import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.StoragePolicyReplyEncoder;
-import io.berth.wire.CodeContent;
 import io.berth.wire.Downgrade;
-import io.berth.wire.ServerLimits;
 import io.berth.wire.StructureCheck;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
@@ -49,7 +44,7 @@ public final class EgressPublisher implements PlacementOutput {
     private final EntryEffects effects;
     private final FunctionProblems problems = new FunctionProblems();
     private final Long2LongHashMap egressNumbers = new Long2LongHashMap(0);
-    private final Long2LongHashMap peerVersions = new Long2LongHashMap(1);
+    private final Long2LongHashMap peerVersions = new Long2LongHashMap(FeatureLevel.OLDEST_SERVED);
     private final PlacedEncoder certificate = new PlacedEncoder();
     private final Downgrade downgrade = new Downgrade(StructureCheck.protocol());
 
@@ -120,17 +115,16 @@ public final class EgressPublisher implements PlacementOutput {
         outbox.onSessionClosed(sessionId);
     }
 
-    /** Records the newest schema version that the session's peer can read. The default is 1. */
+    /**
+     * Records the newest schema version that the session's peer reads, by default the oldest
+     * served.
+     */
     public void onPeerVersion(final long sessionId, final int version) {
-        if (version > peerVersions.missingValue()) {
-            peerVersions.put(sessionId, version);
-        } else {
+        if (version == peerVersions.missingValue()) {
             peerVersions.remove(sessionId);
+        } else {
+            peerVersions.put(sessionId, version);
         }
-    }
-
-    boolean reads(final long sessionId, final int version) {
-        return peerVersions.get(sessionId) >= version;
     }
 
     /** Retries the queued messages. Call this after every log entry. */
@@ -200,7 +194,7 @@ public final class EgressPublisher implements PlacementOutput {
                         .computeIfAbsent(route.sessionId, id -> new LongHashSet())
                         .add(route.aliasOf);
             }
-            keepReadable(message);
+
             final int length = message.encode(buffer);
             if (message instanceof Placed placed) {
                 certify(placed);
@@ -209,55 +203,6 @@ public final class EgressPublisher implements PlacementOutput {
                     || !held.hold(message.sessionId, buffer, length, message.newestVersion())) {
                 send(message.sessionId, length, message.newestVersion());
             }
-        }
-    }
-
-    /** Replaces the values of schema version 5 for an older peer. */
-    private void hideServers(final EgressMessage message) {
-        if (message instanceof FunctionPage page && !reads(page.sessionId, ServerLimits.LEVEL)) {
-            page.hideServers();
-        } else if (message instanceof Rejected rejected
-                && !reads(rejected.sessionId, ServerLimits.LEVEL)) {
-            rejected.reason = OlderValues.beforeServers(rejected.reason);
-            rejected.cause = OlderValues.beforeServers(rejected.cause);
-        } else if (message instanceof InvocationPage page
-                && !reads(page.sessionId, ServerLimits.LEVEL)) {
-            page.items =
-                    page.items.stream()
-                            .map(one -> one.withCause(OlderValues.beforeServers(one.cause())))
-                            .toList();
-        }
-    }
-
-    /** Removes or replaces values that a peer with an older schema version cannot read. */
-    private void keepReadable(final EgressMessage message) {
-        hideServers(message);
-        if (message instanceof FunctionPage page && !reads(page.sessionId, 2)) {
-            page.forReleasedPeer();
-        } else if (message instanceof Rejected rejected && !reads(rejected.sessionId, 3)) {
-            rejected.reason = OlderValues.reason(rejected.reason);
-            rejected.cause = OlderValues.cause(rejected.cause);
-        } else if (message instanceof InvocationPage page && !reads(page.sessionId, 3)) {
-            page.items =
-                    page.items.stream()
-                            .map(one -> one.withCause(OlderValues.cause(one.cause())))
-                            .toList();
-        } else if (message instanceof StartSandbox start
-                && start.kind == SandboxKind.HANDLER
-                && !reads(start.sessionId, CodeContent.STORED_LEVEL)
-                && CodeContent.hasVariables(start.code)) {
-            start.kind =
-                    SandboxKind.NONE; // The worker would run the function without its variables.
-        } else if (message instanceof StartSandbox start && !reads(start.sessionId, 2)) {
-            if (start.kind == SandboxKind.HANDLER) {
-                start.code = CodeContent.without(start.code);
-            } else if (start.kind == SandboxKind.PROCESS) {
-                start.kind = SandboxKind.NONE; // makes the worker fail the start
-            }
-        } else if (message instanceof StartSandbox start
-                && start.kind == SandboxKind.HANDLER
-                && !reads(start.sessionId, CodeContent.STORED_LEVEL)) {
-            start.code = CodeContent.withoutManifest(start.code);
         }
     }
 
@@ -273,16 +218,16 @@ public final class EgressPublisher implements PlacementOutput {
     }
 
     private void tellPreface(final OperatorMessage answer) {
-        if (answer.preface() != null && reads(answer.sessionId, Preface.SINCE_VERSION)) {
+        if (answer.preface() != null) {
             final int length = answer.preface().write(buffer, answer.correlationId);
             buffer.putLong(TERM_OFFSET, term, MessageHeaderEncoder.BYTE_ORDER);
             final int version =
                     (int) Math.min(answer.newestVersion(), peerVersions.get(answer.sessionId));
-            outbox.send(
-                    answer.sessionId,
-                    buffer,
-                    0,
-                    downgrade.to(version, buffer, MessageHeaderEncoder.ENCODED_LENGTH + length));
+            final int readable =
+                    downgrade.to(version, buffer, MessageHeaderEncoder.ENCODED_LENGTH + length);
+            if (readable > 0) {
+                outbox.send(answer.sessionId, buffer, 0, readable);
+            }
         }
     }
 
@@ -298,11 +243,9 @@ public final class EgressPublisher implements PlacementOutput {
     /** Sends one start failure. It has no sequence number, so the peer does not notice a loss. */
     private void tellProblem(
             final long sessionId, final long functionId, final int functionVersion) {
-        if (reads(sessionId, FunctionProblems.SINCE_VERSION)) {
-            final int length = problems.encode(term, functionId, functionVersion);
-            if (length > 0) {
-                outbox.send(sessionId, problems.buffer(), 0, length);
-            }
+        final int length = problems.encode(term, functionId, functionVersion);
+        if (length > 0) {
+            outbox.send(sessionId, problems.buffer(), 0, length);
         }
     }
 

@@ -4,7 +4,6 @@ import io.berth.placement.message.OperatorMessages;
 import io.berth.placement.view.CallJournal;
 import io.berth.placement.view.CallNote;
 import io.berth.schemas.protocol.ExplainDecoder;
-import io.berth.schemas.protocol.ExplainedCallDecoder;
 import io.berth.schemas.protocol.ExplainedCallEncoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
@@ -96,17 +95,7 @@ final class Explainer {
                 message.correlationId(question.correlationId()),
                 journal.nowNs(),
                 isOperator.test(sessionId));
-        if (!publisher.reads(sessionId, 3)) {
-            final ExplainedCallDecoder written =
-                    new ExplainedCallDecoder().wrapAndApplyHeader(buffer, 0, header);
-            // A rejection for lack of capacity never had a cause.
-            message.cause(
-                            written.reason() == RejectReason.NO_CAPACITY
-                                    ? RejectReason.NONE
-                                    : OlderValues.cause(written.cause()))
-                    .reason(OlderValues.reason(written.reason()))
-                    .startCause(OlderValues.cause(written.startCause()));
-        }
+
         return message.limit();
     }
 }

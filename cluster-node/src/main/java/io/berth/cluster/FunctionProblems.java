@@ -12,8 +12,6 @@ import org.agrona.ExpandableArrayBuffer;
  * restarted node knows only the failures logged since its snapshot. Single-threaded.
  */
 final class FunctionProblems {
-    /** Clients with an older schema version do not receive this message. */
-    static final int SINCE_VERSION = 2;
 
     private static final int MOST = 1_024;
 

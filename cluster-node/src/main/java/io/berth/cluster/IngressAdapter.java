@@ -174,7 +174,7 @@ public final class IngressAdapter {
         }
     }
 
-    private static boolean isOperators(final int templateId) {
+    static boolean isOperators(final int templateId) {
         return templateId >= InitialiseCellDecoder.TEMPLATE_ID
                         && templateId <= ListInvocationsDecoder.TEMPLATE_ID
                 || templateId == ForgetWorkerDecoder.TEMPLATE_ID

@@ -15,7 +15,7 @@ import org.agrona.DirectBuffer;
 
 /**
  * Handles the log messages that bypass the state machine: SetFeatureLevel, PeerVersion, WorkerKeys
- * and Explain. Older nodes count them as undecodable and continue. Single-threaded.
+ * and Explain. Single-threaded.
  */
 final class NodeMessages {
     private final StructureCheck structure = StructureCheck.protocol();
@@ -25,12 +25,15 @@ final class NodeMessages {
     private final EgressPublisher publisher;
     private final WorkerKeyCheck workerKeys;
     private final Explainer explainer;
+    private final OldPeers oldPeers;
     private int wantedLevel = FeatureLevel.FIRST;
 
     NodeMessages(
             final EgressPublisher publisher,
             final WorkerKeyCheck workerKeys,
-            final Explainer explainer) {
+            final Explainer explainer,
+            final OldPeers oldPeers) {
+        this.oldPeers = oldPeers;
         this.explainer = explainer;
         this.workerKeys = workerKeys;
         this.publisher = publisher;
@@ -68,7 +71,7 @@ final class NodeMessages {
         return templateId;
     }
 
-    /** Tells a peer why its message was undecodable, if its schema has a message for that. */
+    /** Tells a peer why its message was undecodable. */
     void explain(
             final long sessionId,
             final DirectBuffer buffer,
@@ -79,10 +82,9 @@ final class NodeMessages {
         final int version = hasHeader ? header.wrap(buffer, offset).version() : 0;
         final int templateId = hasHeader ? header.templateId() : 0;
         final int code = structure.check(buffer, offset, length, level);
-        final boolean isOfStockCodec =
-                version >= UndecodableEncoder.SCHEMA_VERSION
-                        && header.schemaId() == UndecodableEncoder.SCHEMA_ID;
-        if (isOfStockCodec || publisher.reads(sessionId, UndecodableEncoder.SCHEMA_VERSION)) {
+        if (version == OldPeers.REFUSED_VERSION) {
+            oldPeers.refuse(sessionId, buffer, offset, length);
+        } else {
             publisher.tell(
                     sessionId,
                     out ->

@@ -1,5 +1,6 @@
 package io.berth.cluster;
 
+import io.berth.migration.LevelValues;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.message.DocumentMessages.DescribeTenantDocument;
 import io.berth.placement.message.DocumentMessages.SetTenantDocument;
@@ -94,12 +95,7 @@ final class OperatorDecoder extends IngressDecoder {
 
     /** Restricts the accepted values to those of this feature level, as older nodes do. */
     void featureLevel(final int featureLevel) {
-        newestKind =
-                switch (featureLevel) {
-                    case 0, 1 -> SandboxKind.SYNTHETIC;
-                    case 2, 3, 4 -> SandboxKind.PROCESS;
-                    default -> SandboxKind.SERVER;
-                };
+        newestKind = LevelValues.newestSandboxKind(featureLevel);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.berth.cluster;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.StateMachine;
 import io.berth.placement.message.ClientMessages.FunctionResolved;
 import io.berth.placement.message.ClientMessages.HelloRejected;
@@ -10,7 +11,6 @@ import io.berth.placement.message.OperatorPages.FunctionPage;
 import io.berth.placement.message.OperatorPages.HeldCallsPage;
 import io.berth.placement.message.OperatorPages.InvocationPage;
 import io.berth.placement.message.OperatorPages.TenantPage;
-import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.BookingUseDecoder;
 import io.berth.schemas.protocol.CancelDecoder;
 import io.berth.schemas.protocol.CancelInvocationDecoder;
@@ -64,7 +64,6 @@ import io.berth.schemas.protocol.WorkerReportDecoder;
 import io.berth.schemas.protocol.WorkerResyncDecoder;
 import io.berth.wire.Grant;
 import io.berth.wire.Qualifier;
-import io.berth.wire.ServerLimits;
 import io.berth.wire.StructureCheck;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -119,16 +118,17 @@ final class Permissions {
                     ExplainDecoder.TEMPLATE_ID,
                     DescribePolicyDecoder.TEMPLATE_ID ->
                     calls;
-            case DemandDecoder.TEMPLATE_ID -> calls && heart.featureLevel() >= FeatureLevel.DEMAND;
+            case DemandDecoder.TEMPLATE_ID ->
+                    calls && LevelRule.DEMAND.appliesAt(heart.featureLevel());
             case DescribeCellEpochDecoder.TEMPLATE_ID ->
                     owns && heart.featureLevel() >= Qualifier.EPOCH_LEVEL;
             case HandoverDecoder.TEMPLATE_ID ->
                     owns
-                            && heart.featureLevel() >= FeatureLevel.DEMAND
+                            && LevelRule.HANDOVERS.appliesAt(heart.featureLevel())
                             && isSound()
                             && has(grant, as(new HandoverDecoder()).tenant());
             case ListHomesDecoder.TEMPLATE_ID, QueryWorkerDecoder.TEMPLATE_ID ->
-                    calls && heart.featureLevel() >= ServerLimits.LEVEL;
+                    calls && LevelRule.STICKY_KEYS.appliesAt(heart.featureLevel());
             case InvokeDecoder.TEMPLATE_ID, InvokeWithDecoder.TEMPLATE_ID ->
                     calls
                             && length >= BODY + InvokeDecoder.BLOCK_LENGTH

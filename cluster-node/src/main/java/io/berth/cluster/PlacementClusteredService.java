@@ -11,6 +11,7 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.berth.config.HeapUse;
 import io.berth.demand.DemandBoard;
+import io.berth.migration.LevelRule;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.StateMachine;
 import io.berth.placement.state.FeatureLevel;
@@ -168,7 +169,8 @@ public final class PlacementClusteredService implements ClusteredService {
                                 journal,
                                 publisher,
                                 (id, tenant) -> access.sees(id, tenant),
-                                id -> access.rightsOf(id).mayDoEverything()));
+                                id -> access.rightsOf(id).mayDoEverything()),
+                        new OldPeers(publisher, roster::hostOf, log));
         ingress = new IngressAdapter(heart.commands(), publisher, events);
         access = new AccessControl(accessView, heart, publisher, certifier);
         if (snapshotImage != null) {
@@ -282,7 +284,7 @@ public final class PlacementClusteredService implements ClusteredService {
             if (!ingress.onMessage(timestamp, sessionId, principal, buffer, offset, length)) {
                 nodeMessages.explain(sessionId, buffer, offset, length, heart.featureLevel());
             }
-        } else if (heart.featureLevel() == FeatureLevel.FIRST) {
+        } else if (!LevelRule.RECORDED_LEVEL.appliesAt(heart.featureLevel())) {
             heart.commands().undecodable(timestamp, sessionId, templateId);
         } else {
             heart.commands().nodeMessage(timestamp, sessionId, templateId);
@@ -375,7 +377,10 @@ public final class PlacementClusteredService implements ClusteredService {
     }
 
     private void levelOfNextTerm() {
-        final int level = Math.max(heart.featureLevel(), nodeMessages.wantedLevel());
+        final int level =
+                Math.max(
+                        FeatureLevel.OLDEST_SERVED,
+                        Math.max(heart.featureLevel(), nodeMessages.wantedLevel()));
         if (level != nextLevel) {
             nextLevel = level;
             counters.set(ServiceCounters.Kind.NEXT_FEATURE_LEVEL, level);

@@ -1,5 +1,6 @@
 package io.berth.cluster;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.view.HomeList;
 import io.berth.schemas.protocol.HomesEncoder;
 import io.berth.schemas.protocol.ListHomesDecoder;
@@ -7,7 +8,6 @@ import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.QueryWorkerDecoder;
 import io.berth.schemas.protocol.WorkerSilentEncoder;
-import io.berth.wire.ServerLimits;
 import io.berth.wire.StructureCheck;
 import java.util.function.LongPredicate;
 import org.agrona.DirectBuffer;
@@ -51,7 +51,7 @@ public final class QueryAdapter {
             final int offset,
             final int length,
             final int featureLevel) {
-        return featureLevel >= ServerLimits.LEVEL
+        return LevelRule.STICKY_KEYS.appliesAt(featureLevel)
                 && length >= MessageHeaderDecoder.ENCODED_LENGTH
                 && (received.wrap(message, offset).templateId() == ListHomesDecoder.TEMPLATE_ID
                         || received.templateId() == QueryWorkerDecoder.TEMPLATE_ID)

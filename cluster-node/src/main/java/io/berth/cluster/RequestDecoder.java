@@ -1,5 +1,6 @@
 package io.berth.cluster;
 
+import io.berth.migration.LevelValues;
 import io.berth.placement.message.ClientRequests.Cancel;
 import io.berth.placement.message.ClientRequests.ClientGoodbye;
 import io.berth.placement.message.ClientRequests.ClientHello;
@@ -47,8 +48,6 @@ import io.berth.schemas.protocol.WorkerHelloDecoder;
 import io.berth.schemas.protocol.WorkerPulseDecoder;
 import io.berth.schemas.protocol.WorkerReportDecoder;
 import io.berth.schemas.protocol.WorkerResyncDecoder;
-import io.berth.wire.InvokeFlags;
-import io.berth.wire.MicroVms;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -79,14 +78,8 @@ final class RequestDecoder extends IngressDecoder {
 
     /** Restricts the accepted values to those of this feature level, as older nodes do. */
     void featureLevel(final int featureLevel) {
-        knownFlags = InvokeFlags.known(featureLevel);
-        newestKind =
-                switch (featureLevel) {
-                    case 0, 1 -> WorkerEventKind.DRAINING;
-                    case 2, 3 -> WorkerEventKind.RETIRING;
-                    case 4, 5 -> WorkerEventKind.LEAVING;
-                    default -> WorkerEventKind.SERVER_ERRS;
-                };
+        knownFlags = LevelValues.invokeFlags(featureLevel);
+        newestKind = LevelValues.newestEventKind(featureLevel);
     }
 
     @Override
@@ -263,7 +256,9 @@ final class RequestDecoder extends IngressDecoder {
                 text(m::getName),
                 text(m::getEndpoint),
                 text(m::getLabels),
-                m.actingVersion() < MicroVms.LEVEL ? 0 : m.guestOverheadMb());
+                m.actingVersion() < WorkerHelloDecoder.guestOverheadMbSinceVersion()
+                        ? 0
+                        : m.guestOverheadMb());
     }
 
     private WorkerResync read(final WorkerResyncDecoder m) {

@@ -91,6 +91,12 @@ final class SessionRoster {
         limits.set(sessions.size(), newest);
     }
 
+    /** Returns the host at which the session's peer receives responses. */
+    String hostOf(final long sessionId) {
+        final Session session = sessions.get(sessionId);
+        return session == null ? "?" : session.host;
+    }
+
     void onSessionClose(final long sessionId) {
         limits.targets().remove(sessionId);
         final Session closed = sessions.remove(sessionId);

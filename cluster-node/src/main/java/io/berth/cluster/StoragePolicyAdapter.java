@@ -1,5 +1,6 @@
 package io.berth.cluster;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.message.OperatorMessages.AdminResult;
 import io.berth.placement.snapshot.SnapshotLoader;
 import io.berth.placement.snapshot.SnapshotSink;
@@ -15,8 +16,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Sets, saves and reports the storage policy. It is kept outside the state machine, so nodes that
- * do not know SetStoragePolicy reach the same state. Runs on the service's thread.
+ * Sets, saves and reports the storage policy. It affects no decision, so it is kept outside the
+ * state machine. Runs on the service's thread.
  */
 final class StoragePolicyAdapter {
     private final NodeStorage storage;
@@ -32,7 +33,6 @@ final class StoragePolicyAdapter {
         this.publisher = publisher;
     }
 
-    /** Sets the level. Level 1 disables the policy, as older nodes could not load its record. */
     void featureLevel(final int inForce) {
         featureLevel = inForce;
     }
@@ -40,7 +40,7 @@ final class StoragePolicyAdapter {
     /** Inspects a message before the state machine, and returns true if it was SetStoragePolicy. */
     boolean onMessage(
             final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
-        if (featureLevel > FeatureLevel.FIRST
+        if (LevelRule.STORAGE_POLICY.appliesAt(featureLevel)
                 && is(DescribePolicyDecoder.TEMPLATE_ID, buffer, offset, length)) {
             describe.wrapAndApplyHeader(buffer, offset, header);
             // The storage policy must precede the PolicyReply, which completes the response.
@@ -62,9 +62,9 @@ final class StoragePolicyAdapter {
         if (!policy.isValid()) {
             return RejectReason.INVALID_ARGUMENT;
         }
-        return featureLevel == FeatureLevel.FIRST
-                ? RejectReason.UNSUPPORTED_VERSION
-                : RejectReason.NONE;
+        return LevelRule.STORAGE_POLICY.appliesAt(featureLevel)
+                ? RejectReason.NONE
+                : RejectReason.UNSUPPORTED_VERSION;
     }
 
     /** Writes a non-default policy to a snapshot, as a SetStoragePolicy message. */

@@ -9,7 +9,6 @@ import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeOperations;
 import io.berth.placement.OutagePolicy;
-import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.SetOutageEncoder;
 import io.berth.wire.Grant;
@@ -77,7 +76,7 @@ final class ClusterInitialiser implements AutoCloseable {
             while (operations.counter(ServiceCounters.Kind.CELL_INITIALISED) != 1
                     && operations.role() == ROLE_LEADER
                     && !client.isClosed()) {
-                if (sinceSentMs >= RESEND_MS && offer(client, operations)) {
+                if (sinceSentMs >= RESEND_MS && offer(client)) {
                     sinceSentMs = 0;
                 }
                 client.pollEgress();
@@ -95,15 +94,14 @@ final class ClusterInitialiser implements AutoCloseable {
     }
 
     /** Sends any operator key before the settings, so that the cluster is never unprotected. */
-    private boolean offer(final AeronCluster client, final NodeOperations operations) {
+    private boolean offer(final AeronCluster client) {
         // An upgraded cluster never gets this message, so its policy stays off.
         final SetOutageEncoder policy =
                 new SetOutageEncoder()
                         .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
                         .correlationId(0)
                         .outageNs(OutagePolicy.DEFAULT_NS);
-        if (operations.counter(ServiceCounters.Kind.FEATURE_LEVEL) >= FeatureLevel.OUTAGES
-                && client.offer(buffer, 0, policy.limit()) <= 0) {
+        if (client.offer(buffer, 0, policy.limit()) <= 0) {
             return false;
         }
         final Grant operator = configuration.access().firstOperator();

@@ -1,5 +1,6 @@
 package io.berth.placement;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.message.OperatorPages.FunctionDescription;
 import io.berth.placement.message.OperatorPages.FunctionPage;
 import io.berth.placement.message.OperatorPages.HeldCallsDescription;
@@ -18,8 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Responds to operator queries about bookings (rules 46 and 50). Below feature level 2, every
- * method that returns a preface returns null.
+ * Responds to operator queries about bookings (rules 46 and 50). Before {@link LevelRule#BOOKINGS},
+ * every method that returns a preface returns null.
  */
 public final class BookingQueries {
     /** Expiry of a client's held-call count. Clients send it each second; the last may be lost. */
@@ -34,7 +35,7 @@ public final class BookingQueries {
     }
 
     public Preface.OfStatus ofCell() {
-        if (!state.level.isAtLeast(2)) {
+        if (!state.level.has(LevelRule.BOOKINGS)) {
             return null;
         }
         return new Preface.OfStatus(
@@ -46,7 +47,7 @@ public final class BookingQueries {
     }
 
     Preface.OfFunctions of(final FunctionPage page) {
-        if (!state.level.isAtLeast(2)) {
+        if (!state.level.has(LevelRule.BOOKINGS)) {
             return null;
         }
         final List<Preface.FunctionBookings> shown = new ArrayList<>();
@@ -65,7 +66,7 @@ public final class BookingQueries {
     }
 
     Preface.OfInvocations of(final InvocationPage page) {
-        if (!state.level.isAtLeast(2)) {
+        if (!state.level.has(LevelRule.BOOKINGS)) {
             return null;
         }
         final List<Preface.Booking> shown = new ArrayList<>();
@@ -86,7 +87,7 @@ public final class BookingQueries {
     // ---- calls that clients hold back
 
     public void held(final int client, final int calls) {
-        if (state.level.isAtLeast(2)) {
+        if (state.level.has(LevelRule.BOOKINGS)) {
             state.clients.set(client, ClientTable.HELD_CALLS, calls);
             state.clients.set(
                     client,

@@ -3,6 +3,7 @@ package io.berth.placement;
 import static io.berth.placement.state.RecordTable.NONE;
 import static io.berth.placement.state.RecordTable.NO_SESSION;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.message.WorkerRequests.BookingRuns;
 import io.berth.placement.message.WorkerRequests.BookingUse;
 import io.berth.placement.state.ClientTable;
@@ -139,9 +140,10 @@ public final class Bookings {
 
     // ---- worker reports
 
-    /** Records that the worker supports bookings, if the feature level enables them. */
+    /** Records that the worker supports bookings. */
     public void areTaken(final int worker) {
-        if (state.level.isAtLeast(2) && workers.get(worker, WorkerTable.TAKES_BOOKINGS) == 0) {
+        if (state.level.has(LevelRule.BOOKINGS)
+                && workers.get(worker, WorkerTable.TAKES_BOOKINGS) == 0) {
             workers.set(worker, WorkerTable.TAKES_BOOKINGS, 1);
             core.scheduler.capacityFreed(); // shared sandboxes can now start here
         }
@@ -149,7 +151,7 @@ public final class Bookings {
 
     /** Counts booked runs. Workers send running totals, so a lost message loses no count. */
     public void count(final int worker, final BookingUse use) {
-        if (!state.level.isAtLeast(2)) {
+        if (!state.level.has(LevelRule.BOOKINGS)) {
             return;
         }
         final long later = growth(worker, WorkerTable.LATER_RUNS, use.laterRuns);
@@ -214,7 +216,7 @@ public final class Bookings {
         if (ageNs >= (renewals + 1) * periodNs
                 && renewals < MAX_RENEWALS
                 && !invocations.isLasting(booking)
-                && state.level.isAtLeast(3)
+                && state.level.has(LevelRule.BOOKING_RENEWAL)
                 && core.steps.areLeft()
                 && !isToEnd(booking)
                 && hasSession(invocations.get(booking, InvocationTable.CLIENT))

@@ -4,6 +4,7 @@ import static io.berth.placement.state.PlacementState.CELL;
 import static io.berth.placement.state.RecordTable.NONE;
 import static io.berth.placement.state.RecordTable.NO_SESSION;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.message.ClientMessages.ClientUnknown;
 import io.berth.placement.message.ClientMessages.ClientWelcome;
 import io.berth.placement.message.ClientMessages.HelloRejected;
@@ -166,7 +167,9 @@ public final class ClientSessions {
         welcome.cellEpoch = state.cellEpoch();
         welcome.slotsGranted = clients.get(client, ClientTable.SLOT_COUNT);
         welcome.featureLevel =
-                state.level.isAtLeast(2) ? state.level.inForce() : state.settings.featureLevel();
+                state.level.has(LevelRule.RECORDED_LEVEL)
+                        ? state.level.inForce()
+                        : state.settings.featureLevel();
         core.output.send(welcome);
     }
 

@@ -2,6 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.message.OperatorMessages.PolicyReply;
 import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
@@ -95,7 +96,7 @@ public final class ClusterPolicy {
         if (!state.isInitialised()) {
             return RejectReason.NOT_INITIALISED;
         }
-        if (!state.level.isAtLeast(2)) {
+        if (!state.level.has(LevelRule.LARGE_PAYLOADS)) {
             return RejectReason.UNSUPPORTED_VERSION;
         }
         if (!Limits.isIn(length, 0, PayloadLimits.WHOLE)) {

@@ -1,5 +1,6 @@
 package io.berth.placement;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
@@ -56,7 +57,7 @@ public final class ConcurrencyLimits {
         final long left = grantable(function);
         // The calls of bookings that are ending are back in the queue, or about to be.
         final long soon = holdsCalls ? left + ending(function) : left;
-        if (!state.level.isAtLeast(2)
+        if (!state.level.has(LevelRule.QUEUE_COUNTS_TOWARDS_LIMIT)
                 || functions.get(function, FunctionTable.QUEUED) < soon
                 || functions.get(function, FunctionTable.BOOKED) > 0 && !holdsCalls) {
             return RejectReason.NONE;
@@ -324,7 +325,7 @@ public final class ConcurrencyLimits {
     boolean mayLimit(final int tenant, final int limit) {
         final int before = tenants.get(tenant, TenantTable.CONCURRENCY_LIMIT);
         final long reserved = tenants.get(tenant, TenantTable.RESERVED);
-        if (limit == 0 && state.level.isAtLeast(5)) {
+        if (limit == 0 && state.level.has(LevelRule.STOPPED_TENANTS)) {
             return true;
         }
         return limit >= before && before > 0

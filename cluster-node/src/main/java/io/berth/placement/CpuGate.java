@@ -192,7 +192,7 @@ final class CpuGate {
     }
 
     /**
-     * Returns whether a request may be held for CPU. A bookable request of a release 0.2 client may
+     * Returns whether a request may be held for CPU. A bookable request without HOLDS_CALLS may
      * not, because it stays queued even after a booking has served its call. Nor may one that
      * follows advice, because its calls have already waited in the client.
      */

@@ -46,7 +46,7 @@ public final class DigestWalk {
         laterPart = slotPart + state.deadlines.kinds();
     }
 
-    /** Returns the last part of the walk. The tables of feature level 2 come last. */
+    /** Returns the last part of the walk. The later tables come last. */
     private int lastPart() {
         return laterPart - 1 + state.laterTablesInForce().size();
     }

@@ -2,6 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
@@ -144,7 +145,7 @@ final class Eviction {
 
     /** Returns whether eviction on a healthy worker can make the function fit, or is under way. */
     boolean canMakeRoomOnHealthy(final int function) {
-        if (!state.level.isAtLeast(3)) {
+        if (!state.level.has(LevelRule.HEALTHY_WORKERS_FIRST)) {
             return false;
         }
         final int memoryMb = functions.get(function, FunctionTable.MEMORY_MB);

@@ -2,6 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
@@ -44,7 +45,7 @@ final class FairShares {
 
     /** Returns whether fair shares are enabled and another tenant is active. */
     boolean hasRivals(final int function) {
-        return state.level.isAtLeast(3)
+        return state.level.has(LevelRule.FAIR_SHARES)
                 && state.tenantMemory.weightOfOthers(tenantOf(function)) > 0;
     }
 

@@ -2,6 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.message.OperatorPages;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.DeploymentTable;
@@ -13,7 +14,6 @@ import io.berth.placement.state.TenantTable;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.PassThrough;
-import io.berth.wire.ServerLimits;
 
 /** Creates, updates and deletes functions and tenants, and averages run and start times. */
 public final class FunctionService {
@@ -169,10 +169,10 @@ public final class FunctionService {
 
     private boolean isValidCode(final SandboxKind kind, final String code) {
         if (kind == SandboxKind.PROCESS) {
-            return state.level.isAtLeast(2) && Limits.isSha256(code);
+            return state.level.has(LevelRule.PROCESSES) && Limits.isSha256(code);
         }
         if (kind == SandboxKind.SERVER) {
-            return state.level.isAtLeast(ServerLimits.LEVEL)
+            return state.level.has(LevelRule.SERVERS)
                     && ("".equals(code) || PassThrough.CODE.equals(code));
         }
         if (kind == SandboxKind.HANDLER) {
@@ -285,7 +285,10 @@ public final class FunctionService {
                         == state.labels.bits(settings.labels());
     }
 
-    /** Returns the kind to store. Older clients see PROCESS as HANDLER and send that back. */
+    /**
+     * Returns the kind to store. A HANDLER with the code of the PROCESS that runs stays that
+     * PROCESS.
+     */
     private int kindOf(final int function, final PlacementCommands.FunctionSettings settings) {
         final boolean isSaidBack =
                 settings.kind() == SandboxKind.HANDLER

@@ -2,8 +2,8 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.message.OperatorRequests;
-import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.PlacementState;
@@ -38,7 +38,7 @@ public final class HandoverRules {
                         ? core.functionService.find(request.tenant(), request.name())
                         : core.aliases.rollbackTarget(alias);
         RejectReason reason =
-                state.level.isAtLeast(FeatureLevel.DEMAND)
+                state.level.has(LevelRule.HANDOVERS)
                         ? core.operators.reasonOf(function)
                         : RejectReason.UNSUPPORTED_VERSION;
         int pending = 0;
@@ -102,7 +102,7 @@ public final class HandoverRules {
     void replace(final int sandbox) {
         final int function = state.sandboxes.get(sandbox, SandboxTable.FUNCTION);
         final int leaving = state.sandboxes.get(sandbox, SandboxTable.WORKER);
-        if (state.level.isAtLeast(FeatureLevel.DEMAND)
+        if (state.level.has(LevelRule.HANDOVERS)
                 && state.isInUse(leaving)
                 && !core.sandboxes.isStale(sandbox)
                 && core.rebalancer.mayStartInBackground(function)) {

@@ -63,7 +63,7 @@ final class InProcessCode {
         return state.isInitialised() && state.level.isAtLeast(LEVEL);
     }
 
-    /** Older clients see PROCESS as HANDLER and send that back, which keeps the process. */
+    /** A HANDLER with the code of the PROCESS that runs stays that PROCESS. */
     private boolean runs(final int function, final String code) {
         return function != NONE
                 && (has(function, SandboxKind.HANDLER, code)

@@ -2,6 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.message.OperatorPages.InvocationDescription;
 import io.berth.placement.message.OperatorPages.InvocationPage;
 import io.berth.placement.state.DeadlineQueue;
@@ -80,7 +81,7 @@ public final class InvocationQueries {
     }
 
     private boolean hasLostSlots() {
-        return state.level.isAtLeast(2)
+        return state.level.has(LevelRule.LISTED_LOST_SLOTS)
                 && state.fleet.sandboxes(SandboxState.LOST)
                                 + state.fleet.sandboxes(SandboxState.STUCK)
                         > 0;

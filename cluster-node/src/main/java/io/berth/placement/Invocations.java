@@ -6,6 +6,7 @@ import static io.berth.placement.state.InvocationTable.QUEUED;
 import static io.berth.placement.state.InvocationTable.WANTED_ENDED;
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.message.ClientRequests.Invoke;
 import io.berth.placement.state.ClientTable;
 import io.berth.placement.state.ClusterIds;
@@ -244,7 +245,7 @@ final class Invocations {
 
     /** Returns how long after a revoke a run may still start, its payload in transit (rule 42). */
     long transferNs(final long payloadLength) {
-        return payloadLength > PayloadLimits.INLINE && state.level.isAtLeast(2)
+        return payloadLength > PayloadLimits.INLINE && state.level.has(LevelRule.LARGE_PAYLOADS)
                 ? PayloadLimits.LONGEST_TRANSFER_NS
                 : 0;
     }
@@ -371,7 +372,9 @@ final class Invocations {
         final int function = table.get(invocation, InvocationTable.FUNCTION);
         // Ignore starting sandboxes: a function that hangs on start nearly always has one.
         final int starting =
-                state.level.isAtLeast(2) ? 0 : functions.get(function, FunctionTable.STARTING);
+                state.level.has(LevelRule.HANGING_STARTS_FAIL)
+                        ? 0
+                        : functions.get(function, FunctionTable.STARTING);
         final boolean isStartFailing =
                 functions.get(function, FunctionTable.BACKOFF_NS) > 0
                         && functions.get(function, FunctionTable.IDLE)

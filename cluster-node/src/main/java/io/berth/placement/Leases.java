@@ -1,5 +1,6 @@
 package io.berth.placement;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.message.Preface;
 import io.berth.placement.message.WorkerMessages.LongLease;
 import io.berth.placement.state.ClusterTable;
@@ -11,7 +12,8 @@ import io.berth.schemas.protocol.RejectReason;
 /**
  * Grants worker leases that an operator has lengthened (rule 51). Each long lease is granted for
  * one message of one worker, which is not declared dead before the lease expires. Shortening the
- * lease therefore needs no confirmation. Older workers keep the configured lease and graces.
+ * lease therefore needs no confirmation. Workers without bookings keep the configured lease and
+ * graces.
  */
 public final class Leases {
     private static final long LONGEST_NS = 30_000_000_000L;
@@ -37,7 +39,7 @@ public final class Leases {
         if (!state.isInitialised()) {
             return RejectReason.NOT_INITIALISED;
         }
-        if (!state.level.isAtLeast(2)) {
+        if (!state.level.has(LevelRule.LEASES)) {
             return RejectReason.UNSUPPORTED_VERSION;
         }
         final long shortestNs = state.settings.leaseNs();
@@ -48,9 +50,12 @@ public final class Leases {
         return RejectReason.NONE;
     }
 
-    /** Returns the lease and payload settings for operators, or null below feature level 2. */
+    /**
+     * Returns the lease and payload settings for operators, or null before {@link
+     * LevelRule#LEASES}.
+     */
     Preface.OfPolicy describe() {
-        return state.level.isAtLeast(2)
+        return state.level.has(LevelRule.LEASES)
                 ? new Preface.OfPolicy(
                         leaseNs(),
                         state.settings.leaseNs(),

@@ -1,7 +1,7 @@
 package io.berth.placement;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.state.ClusterTable;
-import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.PlacementState;
 import io.berth.schemas.protocol.WorkerState;
 
@@ -54,7 +54,7 @@ final class MassSilence {
         } else if (silent > heard
                 && silent + heard >= MIN_WORKERS
                 && cell.get(ClusterTable.SILENCE_LIMIT_NS) == 0
-                && state.level.isAtLeast(FeatureLevel.OUTAGES)) {
+                && state.level.has(LevelRule.OUTAGES)) {
             cell.set(ClusterTable.SILENCE_LIMIT_NS, state.nowNs() + LONGEST_NS);
             cell.set(ClusterTable.SILENCE_UNTIL_NS, state.nowNs() + PATIENCE_NS);
         }

@@ -2,6 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.message.ClientMessages.FunctionResolved;
 import io.berth.placement.message.DocumentMessages.SetTenantDocument;
 import io.berth.placement.message.DocumentMessages.TenantDocument;
@@ -29,7 +30,6 @@ import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerState;
-import io.berth.wire.MicroVms;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
@@ -45,7 +45,7 @@ public final class Operators {
     static final int FUNCTION_FIXED_BYTES = 105;
     static final int WORKER_FIXED_BYTES = 74;
 
-    /** Bytes that feature level 3 adds to each worker in a page. */
+    /** Bytes that the CPU figures add to each worker in a page. */
     static final int WORKER_CPU_BYTES = 19;
 
     static final int TENANT_FIXED_BYTES = 30;
@@ -172,7 +172,7 @@ public final class Operators {
                 function -> core.functionService.setPerSandbox(function, slots));
     }
 
-    /** Validates and applies a function setting that needs feature level 2, then responds. */
+    /** Validates and applies a function setting , then responds. */
     private void set(
             final long sessionId,
             final long correlationId,
@@ -182,7 +182,7 @@ public final class Operators {
         if (isRefused(sessionId, correlationId)) {
             return;
         }
-        if (!state.level.isAtLeast(2)) {
+        if (!state.level.has(LevelRule.BOOKINGS)) {
             answer(sessionId, correlationId, 0, 0, RejectReason.UNSUPPORTED_VERSION);
         } else if (!isValid || function != NONE && state.functions.isVersion(function)) {
             answer(sessionId, correlationId, 0, 0, RejectReason.INVALID_ARGUMENT);
@@ -244,7 +244,7 @@ public final class Operators {
             answer(sessionId, correlationId, index, 0, RejectReason.RESERVED_TOO_HIGH);
             return;
         }
-        if (state.level.isAtLeast(3)) {
+        if (state.level.has(LevelRule.FAIR_SHARES)) {
             core.quotas.set(index, request.memoryQuotaMb(), request.codeQuotaMb());
         }
         core.functionService.setLimits(
@@ -260,7 +260,7 @@ public final class Operators {
 
     private RejectReason replaceDocument(final SetTenantDocument request) {
         final String document = request.document();
-        if (!state.level.isAtLeast(3)) {
+        if (!state.level.has(LevelRule.TENANT_DOCUMENTS)) {
             return RejectReason.UNSUPPORTED_VERSION;
         }
         // The table uses a digest of zeros for "no document".
@@ -286,7 +286,7 @@ public final class Operators {
 
     public void describeTenantDocument(
             final long sessionId, final long correlationId, final String tenant) {
-        if (!state.level.isAtLeast(3)) {
+        if (!state.level.has(LevelRule.TENANT_DOCUMENTS)) {
             answer(sessionId, correlationId, 0, 0, RejectReason.UNSUPPORTED_VERSION);
             return;
         }
@@ -396,7 +396,7 @@ public final class Operators {
 
     private int bytesOf(final OperatorPages.WorkerDescription worker) {
         return WORKER_FIXED_BYTES
-                + (state.level.isAtLeast(3) ? WORKER_CPU_BYTES : 0)
+                + (state.level.has(LevelRule.CPU_LOAD) ? WORKER_CPU_BYTES : 0)
                 + Limits.utf8Length(worker.name())
                 + Limits.utf8Length(worker.endpoint())
                 + Limits.utf8Length(worker.labels());
@@ -419,8 +419,8 @@ public final class Operators {
                 this::describeTenant,
                 tenant ->
                         TENANT_FIXED_BYTES
-                                + (state.level.isAtLeast(3) ? TENANT_QUOTA_BYTES : 0)
-                                + (state.level.isAtLeast(MicroVms.LEVEL)
+                                + (state.level.has(LevelRule.FAIR_SHARES) ? TENANT_QUOTA_BYTES : 0)
+                                + (state.level.has(LevelRule.MICRO_VMS)
                                         ? TENANT_ISOLATION_BYTES
                                         : 0)
                                 + Limits.utf8Length(tenant.name()));

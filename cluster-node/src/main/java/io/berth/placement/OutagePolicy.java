@@ -1,7 +1,7 @@
 package io.berth.placement;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.state.ClusterTable;
-import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
@@ -31,7 +31,7 @@ public final class OutagePolicy {
      * Also works before the cluster is initialised, so that a new cluster never lacks its policy.
      */
     public RejectReason set(final long outageNs) {
-        if (!state.level.isAtLeast(FeatureLevel.OUTAGES)) {
+        if (!state.level.has(LevelRule.OUTAGES)) {
             return RejectReason.UNSUPPORTED_VERSION;
         }
         if (!Limits.isIn(outageNs, 0, LONGEST_NS)) {

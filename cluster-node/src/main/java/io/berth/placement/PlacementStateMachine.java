@@ -2,6 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.message.ClientRequests.Invoke;
 import io.berth.placement.message.IngressMessage;
 import io.berth.placement.snapshot.SnapshotException;
@@ -291,7 +292,7 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
         if (state.preferredLabels() != preferredBefore) {
             core.workerSessions.requiredLabelsChanged(0);
         }
-        if (state.level.isAtLeast(2)) {
+        if (state.level.has(LevelRule.RECORDED_LEVEL)) {
             digest.add(featureLevel);
         }
     }

@@ -2,8 +2,8 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.state.ClientTable;
-import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.IndexList;
 import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.Limits;
@@ -30,7 +30,7 @@ public final class Places {
     }
 
     public void setOwnWorker(final int client, final long workerId) {
-        if (state.level.isAtLeast(FeatureLevel.OWN_WORKERS)) {
+        if (state.level.has(LevelRule.OWN_WORKERS)) {
             state.clients.set(client, ClientTable.OWN_WORKER_ID, workerId);
         }
     }

@@ -7,6 +7,7 @@ import static io.berth.placement.state.FunctionTable.SLOT;
 import static io.berth.placement.state.PlacementState.CELL;
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.message.ClientRequests.Invoke;
 import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.DeadlineQueue;
@@ -72,7 +73,8 @@ final class QueueScheduler {
     void arrived(final int function) {
         final boolean isInVain =
                 (functions.get(function, FunctionTable.WAITS) == SLOT
-                                && !(state.level.isAtLeast(2) && core.demand.missing(function) > 0))
+                                && !(state.level.has(LevelRule.QUEUE_COUNTS_TOWARDS_LIMIT)
+                                        && core.demand.missing(function) > 0))
                         || (core.capacity.isTried(function)
                                 && functions.get(function, FunctionTable.PAID_STARTS) == 0);
         if (!isInVain || state.openBookings.size() > 0) {

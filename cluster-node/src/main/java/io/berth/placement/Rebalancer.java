@@ -3,7 +3,7 @@ package io.berth.placement;
 import static io.berth.placement.state.RecordTable.NONE;
 import static io.berth.wire.CpuLoad.ONE;
 
-import io.berth.placement.state.FeatureLevel;
+import io.berth.migration.LevelRule;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.Limits;
@@ -185,9 +185,9 @@ public final class Rebalancer {
                 && core.scaleUp.untilNextNs(function) == 0;
     }
 
-    /** From level 4, brief calls leave only a saturated worker, and only for a clearly idle one. */
+    /** Brief calls leave only a saturated worker, and only for a clearly idle one. */
     private boolean mayMove(final int function, final int from, final int to) {
-        return !state.level.isAtLeast(FeatureLevel.DEMAND)
+        return !state.level.has(LevelRule.BRIEF_CALLS_STAY)
                 || !core.loads.isBrief(function)
                 || !core.loads.hasIdleCpu(from)
                         && state.workers.get(to, WorkerTable.IDLE_CPU)

@@ -4,6 +4,7 @@ import static io.berth.placement.state.RecordTable.NONE;
 import static io.berth.wire.InvokeFlags.MAY_WAIT;
 import static io.berth.wire.InvokeFlags.PREVIOUS_ENDED;
 
+import io.berth.migration.LevelValues;
 import io.berth.placement.message.ClientMessages.NotKnown;
 import io.berth.placement.message.ClientMessages.Rejected;
 import io.berth.placement.message.ClientRequests.Invoke;
@@ -62,7 +63,8 @@ public final class RequestHandler {
                 sequence > 0
                         && Limits.isDuration(request.deadlineNs)
                         && Limits.isIn(request.payloadLength, 0, 0xFFFF_FFFFL)
-                        && Limits.isIn(request.flags, 0, InvokeFlags.known(state.level.inForce()))
+                        && Limits.isIn(
+                                request.flags, 0, LevelValues.invokeFlags(state.level.inForce()))
                         && (request.flags & (InvokeFlags.IN_BACKGROUND | InvokeFlags.MAY_STAND))
                                 != InvokeFlags.IN_BACKGROUND
                         && Limits.isIn(request.priority, 0, MAX_PRIORITY)

@@ -2,6 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
@@ -69,7 +70,7 @@ final class SandboxDemand {
         final long calls = grantableCalls(function);
         // A freed slot also frees concurrency, so it first serves the calls beyond the limit.
         final long beyond =
-                state.level.isAtLeast(2)
+                state.level.has(LevelRule.QUEUE_COUNTS_TOWARDS_LIMIT)
                         ? functions.get(function, FunctionTable.QUEUED) - calls
                         : 0;
         final long expected = Math.max(0, expectedSlots(function, most * each + beyond) - beyond);

@@ -2,6 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.state.LabelNames;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
@@ -28,7 +29,7 @@ public final class TenantIsolation {
         if (!state.isInitialised()) {
             return RejectReason.NOT_INITIALISED;
         }
-        if (!state.level.isAtLeast(MicroVms.LEVEL)) {
+        if (!state.level.has(LevelRule.MICRO_VMS)) {
             return RejectReason.UNSUPPORTED_VERSION;
         }
         if (!Limits.isName(name, Limits.MAX_NAME_BYTES)) {

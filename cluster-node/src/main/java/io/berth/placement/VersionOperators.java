@@ -2,6 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.message.VersionMessages.ChangeFunction;
 import io.berth.placement.message.VersionMessages.DeployFunction;
@@ -127,7 +128,7 @@ public final class VersionOperators {
     }
 
     private RejectReason refusalOf(final int base, final String document) {
-        if (!state.level.isAtLeast(2)) {
+        if (!state.level.has(LevelRule.VERSIONS)) {
             return RejectReason.UNSUPPORTED_VERSION;
         }
         if (base != NONE && state.functions.isVersion(base)

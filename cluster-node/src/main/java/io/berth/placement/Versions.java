@@ -2,6 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.state.DeploymentTable;
 import io.berth.placement.state.FunctionTable;
@@ -34,7 +35,7 @@ final class Versions {
 
     /** Saves the function's current deployment for rollback, before a new one replaces it. */
     void beforeDeployment(final int function) {
-        if (!state.level.isAtLeast(2)) {
+        if (!state.level.has(LevelRule.VERSIONS)) {
             return;
         }
         functions.set(function, FunctionTable.DEPLOYED_AT_NS, state.time.timestampNs());
@@ -68,7 +69,7 @@ final class Versions {
 
     /** Propagates changed limits or aliases of a function to its versions. */
     void changed(final int base) {
-        if (!state.level.isAtLeast(2) || functions.isVersion(base)) {
+        if (!state.level.has(LevelRule.VERSIONS) || functions.isVersion(base)) {
             return;
         }
         revise(base);

@@ -2,6 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.state.CapacityIndex;
 import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
@@ -148,7 +149,7 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
 
     /** Returns whether a healthy worker has capacity for the function but no free start slot. */
     boolean lacksOnlyStartSlot(final int forFunction) {
-        if (!state.level.isAtLeast(3)
+        if (!state.level.has(LevelRule.HEALTHY_WORKERS_FIRST)
                 || state.sandboxes.isFull()
                 || !state.functions.startsAnywhere(forFunction)) {
             return false;

@@ -3,6 +3,7 @@ package io.berth.placement;
 import static io.berth.placement.state.RecordTable.NONE;
 import static io.berth.wire.CpuLoad.ONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.message.LoadReport;
 import io.berth.placement.message.OperatorPages;
 import io.berth.placement.state.FunctionTable;
@@ -151,7 +152,8 @@ public final class WorkerLoads {
 
     /** Subtracts the CPU share of the slot's invocation, before the slot is released. */
     void released(final int slot) {
-        final int invocation = state.level.isAtLeast(3) ? state.slots.holder(slot) : NONE;
+        final int invocation =
+                state.level.has(LevelRule.CPU_LOAD) ? state.slots.holder(slot) : NONE;
         if (invocation == NONE) {
             return;
         }
@@ -169,7 +171,7 @@ public final class WorkerLoads {
 
     /** Clears the booked demand when the worker becomes idle, as an idle worker sends no report. */
     void sandboxFreed(final int worker) {
-        if (state.level.isAtLeast(3) && workers.get(worker, WorkerTable.BUSY) == 0) {
+        if (state.level.has(LevelRule.CPU_LOAD) && workers.get(worker, WorkerTable.BUSY) == 0) {
             workers.set(worker, WorkerTable.BOOKED_DEMAND, 0);
         }
     }
@@ -195,7 +197,7 @@ public final class WorkerLoads {
 
     /** Adds ({@code by} is 1) or removes (-1) a start's demand, estimated as one core. */
     void startsChanged(final int function, final int worker, final int by) {
-        if (state.level.isAtLeast(3)) {
+        if (state.level.has(LevelRule.CPU_LOAD)) {
 
             setStartDemand(
                     worker,

@@ -2,6 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.message.WorkerMessages.ReportRequest;
 import io.berth.placement.message.WorkerRequests.WorkerReport;
 import io.berth.placement.message.WorkerRequests.WorkerReportSlot;
@@ -58,7 +59,7 @@ public final class WorkerReports {
     public void keep(final int worker, final WorkerReportSlot slot) {
         final int sandbox = state.findSandbox(worker, slot.sandboxId());
         if (sandbox == NONE) {
-            if (slot.sandboxSlot() == 0 || !state.level.isAtLeast(2)) {
+            if (slot.sandboxSlot() == 0 || !state.level.has(LevelRule.SHARED_SANDBOXES)) {
                 stopUnknown(worker, slot.sandboxId());
             }
         } else if (!state.slots.isPossible(sandbox, slot.sandboxSlot())) {

@@ -3,6 +3,7 @@ package io.berth.placement;
 import static io.berth.placement.state.RecordTable.NONE;
 import static io.berth.placement.state.RecordTable.NO_SESSION;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.message.WorkerMessages.RegistrationMessage;
 import io.berth.placement.message.WorkerMessages.WorkerAck;
 import io.berth.placement.message.WorkerMessages.WorkerUnknown;
@@ -17,7 +18,6 @@ import io.berth.placement.state.SweepKind;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerState;
-import io.berth.wire.ServerLimits;
 
 /** Manages worker registrations: Hello, timeouts, death and reconnection (rules 3, 6, 24 to 26). */
 public final class WorkerSessions {
@@ -43,7 +43,7 @@ public final class WorkerSessions {
 
     private boolean isValid(final WorkerHello hello) {
         // A worker without memory gets only the seats that it offers.
-        final int leastMb = state.level.isAtLeast(ServerLimits.LEVEL) ? 0 : 1;
+        final int leastMb = state.level.has(LevelRule.SERVERS) ? 0 : 1;
         return Limits.isName(hello.name(), Limits.MAX_NAME_BYTES)
                 && Limits.isName(hello.endpoint(), Limits.MAX_ENDPOINT_BYTES)
                 && Limits.isIn(hello.memoryMb(), leastMb, Limits.MAX_WORKER_MEMORY_MB)
@@ -241,7 +241,7 @@ public final class WorkerSessions {
 
     private String labelsOf(final WorkerHello hello) {
         final String labels = hello.allLabels();
-        return state.level.isAtLeast(3) ? state.labels.withinShare(labels) : labels;
+        return state.level.has(LevelRule.LABEL_RESERVE) ? state.labels.withinShare(labels) : labels;
     }
 
     private void enroll(final int worker, final WorkerHello hello) {
@@ -557,7 +557,8 @@ public final class WorkerSessions {
 
     private void deactivate(final int worker, final int newState) {
         state.candidates.remove(worker);
-        if (state.level.isAtLeast(3) && (state.fleet.hasSuspects() || state.cpu.faulty() > 0)) {
+        if (state.level.has(LevelRule.HEALTHY_WORKERS_FIRST)
+                && (state.fleet.hasSuspects() || state.cpu.faulty() > 0)) {
             // Calls may have waited for this worker rather than try a suspect one (rule 59).
             core.scheduler.capacityFreed();
         }

@@ -35,7 +35,6 @@ import io.berth.schemas.protocol.StartSandboxDecoder;
 import io.berth.schemas.protocol.StatusReplyDecoder;
 import io.berth.schemas.protocol.WorkerPageDecoder;
 import io.berth.schemas.protocol.WorkerState;
-import io.berth.wire.CodeContent;
 import io.berth.wire.KeyFile;
 import io.berth.wire.PlacementMac;
 import io.berth.wire.StructureCheck;
@@ -515,41 +514,6 @@ class EgressPublisherTest {
         assertEquals(List.of(SESSION), sessions.sentTo);
         assertEquals(10, decoded(new RoutesChangedDecoder()).functionId());
         assertEquals(2, decoded(new RoutesChangedDecoder()).egressNumber());
-    }
-
-    @Test
-    void shouldNameNoProcessToAReleasedWorker() {
-        final StartSandbox start =
-                Messages.message(
-                        StartSandbox.class, OutputArguments.of(StartSandbox.class, SESSION));
-        start.kind = SandboxKind.PROCESS;
-        publisher.send(start);
-        assertEquals(SandboxKind.NONE, decoded(new StartSandboxDecoder()).kind());
-    }
-
-    @Test
-    void shouldGiveAnOlderWorkerAStoredJarsPathButNotAFunctionWithVariables() {
-        final String code = "/f.jar#F@" + "a".repeat(16);
-        publisher.onPeerVersion(SESSION, CodeContent.STORED_LEVEL - 1);
-
-        assertEquals(
-                code, startHandler(CodeContent.withManifest(code, "b".repeat(64), false)).code());
-        assertEquals(
-                SandboxKind.NONE,
-                startHandler(CodeContent.withManifest(code, "b".repeat(64), true)).kind());
-    }
-
-    /** Returns the message as the worker gets it, positioned at its code. */
-    private StartSandboxDecoder startHandler(final String code) {
-        final StartSandbox start =
-                Messages.message(
-                        StartSandbox.class, OutputArguments.of(StartSandbox.class, SESSION));
-        start.kind = SandboxKind.HANDLER;
-        start.code = code;
-        publisher.send(start);
-        final StartSandboxDecoder sent = decoded(new StartSandboxDecoder());
-        sent.skipName();
-        return sent;
     }
 
     @Test

@@ -6,25 +6,20 @@ import io.berth.placement.Messages;
 import io.berth.placement.message.ClientMessages.Placed;
 import io.berth.placement.message.ClientMessages.Rejected;
 import io.berth.placement.message.EgressMessage;
-import io.berth.placement.message.WorkerMessages.StartSandbox;
 import io.berth.schemas.protocol.FunctionProblemDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.RejectedDecoder;
-import io.berth.schemas.protocol.SandboxKind;
-import io.berth.schemas.protocol.StartSandboxDecoder;
 import io.berth.wire.KeyFile;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What peers of this version are told of functions, and released ones are not. */
+/** What peers are told about functions that fail to start. */
 class FunctionProblemsTest {
-    private static final long NEW_PEER = 5;
-    private static final long RELEASED_PEER = 6;
+    private static final long PEER = 5;
     private static final long FUNCTION = 9;
 
     private final List<String> sent = new ArrayList<>();
@@ -41,22 +36,12 @@ class FunctionProblemsTest {
                     null,
                     null);
 
-    @BeforeEach
-    void meet() {
-        publisher.onPeerVersion(NEW_PEER, 2);
-    }
-
     private static String text(final DirectBuffer buffer, final int offset) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
         return switch (header.templateId()) {
             case FunctionProblemDecoder.TEMPLATE_ID ->
                     new FunctionProblemDecoder().wrapAndApplyHeader(buffer, offset, header).text();
-            case StartSandboxDecoder.TEMPLATE_ID -> {
-                final StartSandboxDecoder start =
-                        new StartSandboxDecoder().wrapAndApplyHeader(buffer, offset, header);
-                start.name();
-                yield start.code();
-            }
+
             case RejectedDecoder.TEMPLATE_ID -> "rejected";
             default -> "other";
         };
@@ -85,13 +70,13 @@ class FunctionProblemsTest {
 
     @Test
     void shouldSayWhyAFunctionDoesNotStartBeforeARejectionForThat() {
-        assertEquals(List.of("rejected"), reject(NEW_PEER));
+        assertEquals(List.of("rejected"), reject(PEER));
         publisher.startProblem(FUNCTION, 1, "w: no such jar");
-        assertEquals(List.of("w: no such jar", "rejected"), reject(NEW_PEER));
-        assertEquals(List.of("rejected"), reject(RELEASED_PEER));
+        assertEquals(List.of("w: no such jar", "rejected"), reject(PEER));
+
         say(
                 Placed.class,
-                NEW_PEER,
+                PEER,
                 1,
                 2,
                 3,
@@ -109,32 +94,6 @@ class FunctionProblemsTest {
                 PlacementKind.COLD,
                 "w",
                 "127.0.0.1:4000");
-        assertEquals(List.of("rejected"), reject(NEW_PEER));
-    }
-
-    @Test
-    void shouldCallCodeWithoutItsContentToAReleasedWorker() {
-        start(NEW_PEER);
-        start(RELEASED_PEER);
-        assertEquals(List.of("/f.jar#t.F@0123456789abcdef", "/f.jar#t.F"), sent);
-    }
-
-    private void start(final long session) {
-        say(
-                StartSandbox.class,
-                session,
-                1,
-                2,
-                3,
-                4,
-                FUNCTION,
-                1,
-                5,
-                6,
-                128,
-                1,
-                SandboxKind.HANDLER,
-                "f",
-                "/f.jar#t.F@0123456789abcdef");
+        assertEquals(List.of("rejected"), reject(PEER));
     }
 }

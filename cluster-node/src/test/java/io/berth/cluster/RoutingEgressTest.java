@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.Cell;
-import io.berth.placement.message.ClientMessages.Rejected;
 import io.berth.placement.view.ClusterDirectory;
 import io.berth.placement.view.HomeList;
 import io.berth.schemas.protocol.HomesDecoder;
@@ -13,18 +12,14 @@ import io.berth.schemas.protocol.ListHomesEncoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.QueryWorkerEncoder;
-import io.berth.schemas.protocol.RejectReason;
-import io.berth.schemas.protocol.RejectedDecoder;
 import io.berth.schemas.protocol.WorkerSilentDecoder;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the leader sends about homes, silent workers, servers and tenant IDs, and to whom. */
+/** What the leader sends about homes and silent workers, and to whom. */
 class RoutingEgressTest implements EgressSessions {
     private static final long CALLER = 5;
 
@@ -145,29 +140,5 @@ class RoutingEgressTest implements EgressSessions {
         assertTrue(adapter.accepts(question, 0, question.capacity(), 5));
         assertFalse(adapter.accepts(question, 0, question.capacity(), 4));
         assertFalse(adapter.accepts(question, 0, question.capacity() - 1, 5));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "4, NO_SERVER, NO_CAPACITY",
-        "4, TENANT_ID, INVALID_ARGUMENT",
-        "5, NO_SERVER, NO_SERVER",
-        "5, TENANT_ID, TENANT_ID"
-    })
-    void shouldTellAPeerOnlyReasonsThatItKnows(
-            final int version, final RejectReason reason, final RejectReason told) {
-        final EgressPublisher publisher = EgressPublisher.over(this, null, null);
-        final Rejected rejected = new Rejected();
-        rejected.sessionId = CALLER;
-        rejected.reason = reason;
-        rejected.cause = reason;
-        publisher.onNewTerm(1);
-        publisher.onPeerVersion(CALLER, version);
-
-        publisher.send(rejected);
-
-        final RejectedDecoder decoded =
-                new RejectedDecoder().wrapAndApplyHeader(sent.get(0), 0, header);
-        assertEquals(List.of(told, told), List.of(decoded.reason(), decoded.cause()));
     }
 }

@@ -31,7 +31,7 @@ class ReleasedNodeDataTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvFileSource(resources = "/releases.csv")
-    void shouldOpenTheStoredCellAtItsLevelAndRaiseTheLevelWithEachNewTerm(
+    void shouldOpenTheStoredCellAtAServedLevelAndRaiseTheLevelWithEachNewTerm(
             final String release,
             final String commit,
             final int releasedLevel,
@@ -40,7 +40,9 @@ class ReleasedNodeDataTest {
         final TestCluster cell = new TestCluster(dir, 1);
         unpack("/released/" + commit + "/cell.zip", cell.configuration(0).nodeDir());
 
-        for (int level = releasedLevel; level <= FeatureLevel.NEWEST; level++) {
+        for (int level = Math.max(releasedLevel, FeatureLevel.OLDEST_SERVED);
+                level <= FeatureLevel.NEWEST;
+                level++) {
             log.clear();
             try (GroupHost node = launch(cell);
                     TestClient client = new TestClient(cell, dir.resolve("client"))) {

@@ -12,6 +12,8 @@ import io.berth.schemas.protocol.InvokeEncoder;
 import io.berth.schemas.protocol.MarkDigestEncoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
+import io.berth.schemas.protocol.PeerVersionDecoder;
+import io.berth.schemas.protocol.PeerVersionEncoder;
 import io.berth.schemas.protocol.QueryStatusEncoder;
 import io.berth.schemas.protocol.SetFeatureLevelEncoder;
 import io.berth.schemas.protocol.StatusReplyDecoder;
@@ -39,6 +41,11 @@ public final class TestClient implements AutoCloseable, EgressListener {
     public boolean initialised;
 
     public TestClient(final TestCluster cell, final Path aeronDir) {
+        this(cell, aeronDir, PeerVersionDecoder.SCHEMA_VERSION);
+    }
+
+    /** Announces this schema version, unless it is 0. */
+    TestClient(final TestCluster cell, final Path aeronDir, final int version) {
         driver =
                 MediaDriver.launch(
                         new MediaDriver.Context()
@@ -48,6 +55,14 @@ public final class TestClient implements AutoCloseable, EgressListener {
                                 .dirDeleteOnStart(true)
                                 .dirDeleteOnShutdown(true));
         cluster = connect(cell, aeronDir);
+        if (version > 0) {
+            send(
+                    buffer,
+                    new PeerVersionEncoder()
+                            .wrapAndApplyHeader(buffer, 0, header)
+                            .version(version)
+                            .limit());
+        }
     }
 
     private AeronCluster connect(final TestCluster cell, final Path aeronDir) {
@@ -159,7 +174,10 @@ public final class TestClient implements AutoCloseable, EgressListener {
     }
 
     public void poll() {
-        cluster.pollEgress();
+        int fragments;
+        do {
+            fragments = cluster.pollEgress();
+        } while (fragments > 0);
     }
 
     /** Polls until a message of this template has come since the call. */

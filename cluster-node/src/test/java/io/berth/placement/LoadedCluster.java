@@ -64,8 +64,8 @@ final class LoadedCluster {
     }
 
     /**
-     * A worker with so many whole cores; with 0 it reports nothing, as one of release 0.2. Its
-     * registration clears what was recorded.
+     * A worker with so many whole cores; with 0 it reports nothing. Its registration clears what
+     * was recorded.
      */
     Cell.Worker worker(final String name, final int cores, final int memoryMb) {
         final Cell.Worker worker = cell.new Worker(name, 1);

@@ -2,7 +2,7 @@ package io.berth.placement;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.berth.placement.state.FeatureLevel;
+import io.berth.migration.LevelRule;
 import io.berth.schemas.protocol.WorkerState;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rule 68. */
 class MassSilenceTest {
-    private Cell cell = Cell.startedAtLevel(FeatureLevel.OUTAGES);
+    private Cell cell = Cell.startedAtLevel(LevelRule.OUTAGES.level());
 
     private List<Cell.Worker> workers(final int count) {
         return IntStream.range(0, count).mapToObj(i -> cell.worker("w" + i)).toList();

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.RecordingOutput.Said;
 import io.berth.placement.message.ClientRequests.OwnWorker;
 import io.berth.placement.message.OperatorRequests.Handover;
-import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.HandoverStep;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -181,7 +181,7 @@ class OwnWorkerTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void shouldRestoreTheOwnWorkerFromASnapshot(final int own) {
-        fleet = new LoadedCluster(FeatureLevel.OWN_WORKERS);
+        fleet = new LoadedCluster(LevelRule.OWN_WORKERS.level());
         final List<Cell.Worker> workers =
                 List.of(worker("a", 2, "10.0.0.1"), worker("b", 2, "10.0.0.2"));
         own(workers.get(own));

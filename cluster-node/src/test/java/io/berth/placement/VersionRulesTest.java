@@ -15,7 +15,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.RecordingOutput.Said;
-import io.berth.placement.message.OperatorPages;
 import io.berth.placement.message.OperatorRequests.CreateFunction;
 import io.berth.placement.message.OperatorRequests.SetPerSandbox;
 import io.berth.placement.message.VersionMessages.ChangeFunction;
@@ -29,8 +28,6 @@ import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.view.FunctionListing;
 import io.berth.schemas.protocol.BookingMode;
-import io.berth.schemas.protocol.FunctionPageDecoder;
-import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.WorkerEventKind;
@@ -264,18 +261,6 @@ class VersionRulesTest {
         assertEquals(
                 create(SandboxKind.PROCESS, digest, 2).settings(),
                 operator.describe("f").settings());
-        final OperatorPages.FunctionPage page = new OperatorPages.FunctionPage();
-        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-        page.items.add(operator.describe("f"));
-        page.forReleasedPeer();
-        page.encode(buffer);
-        assertEquals(
-                SandboxKind.HANDLER,
-                new FunctionPageDecoder()
-                        .wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder())
-                        .functions()
-                        .next()
-                        .kind());
     }
 
     private static CreateFunction create(

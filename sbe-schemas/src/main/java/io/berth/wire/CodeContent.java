@@ -9,9 +9,8 @@ import java.nio.file.Path;
  * path.jar#com.example.Handler@0123456789abcdef}. A changed jar thus gives a different reference,
  * and so a new revision. A reference without a digest accepts any content.
  *
- * <p>From feature level 5, the digest may be followed by {@code +} and the SHA-256 of a manifest in
- * the code store, which has the jar and the function's environment. With variables, {@code =}
- * replaces {@code +}.
+ * <p>The digest may be followed by {@code +} and the SHA-256 of a manifest in the code store, which
+ * has the jar and the function's environment. With variables, {@code =} replaces {@code +}.
  */
 public final class CodeContent {
     /** The feature level and schema version from which a reference may name a manifest. */
@@ -52,12 +51,6 @@ public final class CodeContent {
         return withoutManifest(code) + (hasVariables ? STORED_WITH_VARIABLES : STORED) + manifest;
     }
 
-    /** Returns whether the function has variables, without which it must not start. */
-    public static boolean hasVariables(final String code) {
-        return !manifestIn(code).isEmpty()
-                && code.charAt(code.length() - MANIFEST_DIGITS - 1) == STORED_WITH_VARIABLES;
-    }
-
     /**
      * Returns the digest of the manifest in a code reference, or an empty string if it has none.
      */
@@ -71,7 +64,7 @@ public final class CodeContent {
                 : "";
     }
 
-    /** Returns the reference as workers before {@link #STORED_LEVEL} read it. */
+    /** Returns the reference without the manifest that it names. */
     public static String withoutManifest(final String code) {
         return manifestIn(code).isEmpty()
                 ? code

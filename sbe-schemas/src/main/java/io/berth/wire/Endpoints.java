@@ -35,8 +35,8 @@ public final class Endpoints {
     }
 
     /**
-     * Returns the worker's name, or an empty string if an older node has sent the message. Call it
-     * after {@link #of}.
+     * Returns the worker's name, or an empty string if the message has none. Call it after {@link
+     * #of}.
      */
     public String nameOf(final PlacedDecoder message) {
         final int length = message.getWorkerName(bytes, 0, MAX_BYTES);

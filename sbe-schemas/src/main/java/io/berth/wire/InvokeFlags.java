@@ -18,18 +18,5 @@ public final class InvokeFlags {
     /** Either flag shows that the request's call can run under a booking. */
     public static final int TAKES_BOOKING = MAY_BOOK | MAY_STAND;
 
-    private static final int FIRST_FLAGS = MAY_WAIT | SAFE_TO_REPEAT | PREVIOUS_ENDED;
-    private static final int SECOND_FLAGS = FIRST_FLAGS | MAY_BOOK | OUTLIVES_CLIENT;
-
     private InvokeFlags() {}
-
-    /** Returns the flags that a cluster at this feature level accepts; it rejects all others. */
-    public static int known(final int featureLevel) {
-        if (featureLevel < 2) {
-            return FIRST_FLAGS;
-        }
-        return SECOND_FLAGS
-                | (featureLevel < 3 ? 0 : HOLDS_CALLS)
-                | (featureLevel < 4 ? 0 : FOLLOWS_ADVICE | MAY_STAND | IN_BACKGROUND);
-    }
 }

@@ -2,8 +2,6 @@ package io.berth.wire;
 
 /** The values with which the protocol describes micro-VMs (rule 69). */
 public final class MicroVms {
-    /** The feature level from which workers can offer micro-VMs, and tenants can require them. */
-    public static final int LEVEL = 4;
 
     /**
      * The label that the balancer gives to a worker that runs micro-VMs. No release accepts a colon

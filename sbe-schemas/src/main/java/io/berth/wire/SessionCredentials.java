@@ -1,5 +1,8 @@
 package io.berth.wire;
 
+import io.berth.schemas.protocol.MessageHeaderEncoder;
+import io.berth.schemas.protocol.PeerVersionDecoder;
+import io.berth.schemas.protocol.PeerVersionEncoder;
 import io.berth.storage.Sha256;
 import io.berth.tls.Nonces;
 import java.nio.ByteBuffer;
@@ -7,11 +10,13 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.UUID;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Encodes the authentication exchange that opens a session: a request, an optional challenge and
- * its response. Peers of older releases send an empty request, as do peers without a key that are
- * neither callers nor operators. The decoding methods accept arbitrary bytes.
+ * its response. Peers without a key that are neither callers nor operators send an empty request.
+ * The decoding methods accept arbitrary bytes.
  */
 public final class SessionCredentials {
     /** The lowest stream id for the egress streams of sessions. */
@@ -132,6 +137,19 @@ public final class SessionCredentials {
                         .putLong(ticket.getMostSignificantBits())
                         .putLong(ticket.getLeastSignificantBits())
                         .array());
+    }
+
+    /** Returns the message PeerVersion, which a peer sends first to each leader. */
+    public static DirectBuffer peerVersion() {
+        final UnsafeBuffer message =
+                new UnsafeBuffer(
+                        new byte
+                                [MessageHeaderEncoder.ENCODED_LENGTH
+                                        + PeerVersionEncoder.BLOCK_LENGTH]);
+        new PeerVersionEncoder()
+                .wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
+                .version(PeerVersionDecoder.SCHEMA_VERSION);
+        return message;
     }
 
     /** Returns a random egress stream id, so that outsiders cannot guess it and publish to it. */

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public final class CallStory {
     private static final int LAST_ZONE = 63;
 
-    /** A leader of release 0.2 reports nothing about load. */
+    /** Stands in where the leader reports nothing about load. */
     private static final ExplainedCall.Load NO_LOAD =
             new ExplainedCall.Load(0, 0, 0, 0, 0, false, false, false, false, false);
 

@@ -436,10 +436,7 @@ public final class ClientProtocol {
         }
     }
 
-    /**
-     * Handles the leader's request to hold back new calls. The message has no egress number, so
-     * that older clients, which ignore it, see no gap.
-     */
+    /** Handles the leader's request to hold back new calls. The message has no egress number. */
     private void onHoldCalls(final long nowNs, final HoldCallsDecoder message) {
         final boolean isHeard =
                 core.session.isReady() || core.session.state == ClientSession.State.HELLO;

@@ -1,8 +1,8 @@
 package io.berth.client.protocol;
 
+import io.berth.migration.LevelRule;
 import io.berth.schemas.protocol.ClientHelloEncoder;
 import io.berth.schemas.protocol.ClientWelcomeDecoder;
-import io.berth.wire.ServerLimits;
 import java.util.function.LongSupplier;
 
 /**
@@ -19,12 +19,6 @@ final class ClientSession {
         REFUSED,
         CLOSED
     }
-
-    private static final int BOOKINGS_LEVEL = 2;
-    private static final int LOAD_LEVEL = 3;
-    private static final int ADVICE_LEVEL = 4;
-    private static final int OWN_WORKER_LEVEL = 5;
-    private static final int SILENT_WORKER_LEVEL = 5;
 
     /** A worker that lost its session together with this client has a new one within this time. */
     private static final long WORKERS_LAG_NS = 5_000_000_000L;
@@ -83,32 +77,32 @@ final class ClientSession {
         return state == State.READY && !isAway;
     }
 
-    /** Whether the cluster supports bookings. An older cluster rejects booking requests. */
+    /** Whether the cluster supports bookings. */
     boolean knowsBookings() {
-        return featureLevel >= BOOKINGS_LEVEL;
+        return LevelRule.BOOKINGS.appliesAt(featureLevel);
     }
 
     /** Whether the cluster counts the requests that cover held calls against the limits. */
     boolean countsHeldCalls() {
-        return featureLevel >= LOAD_LEVEL;
+        return LevelRule.HELD_CALLS.appliesAt(featureLevel);
     }
 
     /** Whether the leader responds to Demand with the number of slots to hold. */
     boolean knowsAdvice() {
-        return featureLevel >= ADVICE_LEVEL;
+        return LevelRule.DEMAND.appliesAt(featureLevel);
     }
 
     /** Whether the cluster lists homes and takes tenant IDs. */
     boolean knowsHomes() {
-        return featureLevel >= ServerLimits.LEVEL;
+        return LevelRule.STICKY_KEYS.appliesAt(featureLevel);
     }
 
     boolean knowsSilentWorkers() {
-        return featureLevel >= SILENT_WORKER_LEVEL;
+        return LevelRule.WORKER_QUERIES.appliesAt(featureLevel);
     }
 
     boolean knowsOwnWorkers() {
-        return featureLevel >= OWN_WORKER_LEVEL;
+        return LevelRule.OWN_WORKERS.appliesAt(featureLevel);
     }
 
     /** Tracks the feature level, which an operator may raise during a session. */

@@ -5,6 +5,6 @@ public enum PingResult {
     SENT,
     /** There is no connection, or it is full. */
     REFUSED,
-    /** The worker is older than schema version 5, or is in this process. */
+    /** The worker is in this process. */
     UNSUPPORTED
 }

@@ -2,7 +2,6 @@ package io.berth.client.protocol;
 
 import io.berth.client.protocol.BookingPool.Line;
 import io.berth.client.protocol.RequestSlot.Phase;
-import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.wire.PayloadLimits;
 import java.util.ArrayDeque;
@@ -25,9 +24,7 @@ final class Pipelines {
      */
     static final long PAUSE_NS = 250_000_000L;
 
-    private static final int WORKER_VERSION = RunDecoder.isPipelinedSinceVersion();
-
-    /** From this version on, a worker takes more than one successor. */
+    /** A worker takes successors once its first response has stated at least this version. */
     private static final int QUEUES_VERSION = 5;
 
     /** The work that may wait behind a head. It is well below the time after which runs return. */
@@ -114,9 +111,8 @@ final class Pipelines {
 
     /** Returns how many runs may follow the head: at most the slot's share of the backlog. */
     private long depthOf(final RequestSlot slot) {
-        final int version = core.output.versionOf(slot.placement);
-        if (version < QUEUES_VERSION) {
-            return version >= WORKER_VERSION ? 1 : 0;
+        if (core.output.versionOf(slot.placement) < QUEUES_VERSION) {
+            return 0;
         }
         final Line line = slot.line;
         final int share = line.backlog() / Math.max(1, line.window.running());

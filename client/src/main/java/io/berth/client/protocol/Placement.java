@@ -35,14 +35,14 @@ public final class Placement {
     /** IP literal and port of the worker's payload stream. */
     public String endpoint = "";
 
-    /**
-     * The name that the worker must prove on a link, or empty if an older node has placed the call.
-     */
+    /** The name that the worker must prove on a link, or empty if the leader gives none. */
     public String workerName = "";
 
     public final byte[] mac = new byte[MAC_LENGTH];
 
-    /** The newest version of the payload schema that the worker is known to read. */
+    /**
+     * The version of a Run that is not pipelined, which decides whether the result has the load.
+     */
     public int workerVersion = 1;
 
     /** Whether the run is sent before the result of the previous one, and waits at the worker. */

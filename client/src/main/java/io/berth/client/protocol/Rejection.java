@@ -24,7 +24,7 @@ public final class Rejection {
     /** Stores a function's start failure, which the cluster sends just before the rejection. */
     void heard(final long functionId, final String newProblem) {
         heardOf = functionId;
-        heard = StartProblemText.printable(newProblem); // older workers do not sanitise it
+        heard = StartProblemText.printable(newProblem); // it comes from a function's code
     }
 
     /** Replaces all values with those of a new rejection. */

@@ -20,7 +20,6 @@ final class Uploads {
     static final class Upload extends Transfer {
         private final SendWindow window = new SendWindow();
         private boolean isWanted;
-        private boolean isForOldWorker;
 
         Upload(final RequestSlot slot) {
             super(slot);
@@ -42,10 +41,12 @@ final class Uploads {
         return wakeNs;
     }
 
-    /** Sends the slot's call in a format that its worker supports. Returns whether it was sent. */
+    /** Sends the slot's call in the shortest message that holds it. Returns whether it was sent. */
     boolean sendRun(final RequestSlot slot) {
         final Call call = slot.call;
-        final int version = call.request.fitsRun() ? 1 : output.versionOf(slot.placement);
+        final boolean fitsRun = call.request.fitsRun();
+        final boolean isConnected =
+                fitsRun || output.versionOf(slot.placement) != TransferOutput.NOT_CONNECTED;
         final boolean isChunked =
                 call.request.isLarge() && !output.lends(slot.placement, call.attachment);
         if (isChunked) {
@@ -53,13 +54,13 @@ final class Uploads {
                 slot.upload = new Upload(slot);
                 underWay.add(slot.upload);
             }
-            slot.upload.isForOldWorker = version == 1;
+
             wakeNs = Long.MIN_VALUE;
         }
         final boolean isSent =
-                version == 1
-                        ? !isChunked && output.sendRun(slot.placement, call.attachment)
-                        : version > 1
+                fitsRun
+                        ? output.sendRun(slot.placement, call.attachment)
+                        : isConnected
                                 && output.sendOpenRun(
                                         slot.placement, call.attachment, call.request, call.callId);
         slot.payloadLeft |= isSent && !isChunked;
@@ -100,8 +101,8 @@ final class Uploads {
             final Upload upload = underWay.get(i);
             if (upload.isOver()) {
                 underWay.remove(i);
-            } else if (!upload.slot.payloadLeft) {
-                endIfInVain(nowNs, upload, queue);
+            } else if (!upload.slot.payloadLeft && nowNs >= upload.call.beginByNs) {
+                queue.endHere(nowNs, upload.call, EndReason.DEADLINE);
             }
         }
         wakeNs = underWay.isEmpty() ? Alarm.NEVER : nowNs + Transfer.LOOK_NS;
@@ -122,18 +123,6 @@ final class Uploads {
             }
         }
         return work;
-    }
-
-    private static void endIfInVain(final long nowNs, final Upload upload, final CallQueue queue) {
-        final Call call = upload.call;
-        if (upload.isForOldWorker) {
-            final Rejection rejection = call.outcome.rejection;
-            rejection.tooLarge(call.request.payloadLength(), PayloadLimits.INLINE);
-            rejection.problem = "upgrade the worker at " + upload.slot.placement.endpoint;
-            queue.endHere(nowNs, call, EndReason.PAYLOAD_TOO_LARGE);
-        } else if (nowNs >= call.beginByNs) {
-            queue.endHere(nowNs, call, EndReason.DEADLINE);
-        }
     }
 
     private int sendChunk(final long nowNs, final Upload upload) {

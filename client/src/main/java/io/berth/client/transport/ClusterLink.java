@@ -9,9 +9,6 @@ import io.aeron.exceptions.TimeoutException;
 import io.aeron.logbuffer.Header;
 import io.berth.config.IngressEndpoints;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
-import io.berth.schemas.protocol.MessageHeaderEncoder;
-import io.berth.schemas.protocol.PeerVersionDecoder;
-import io.berth.schemas.protocol.PeerVersionEncoder;
 import io.berth.schemas.protocol.UndecodableDecoder;
 import io.berth.tls.ClusterTls;
 import io.berth.wire.SessionCredentials;
@@ -20,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentInvoker;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The cluster session of a client or worker. It connects without blocking, sends keep-alives,
@@ -73,7 +69,7 @@ public final class ClusterLink implements BalancerSession {
     private String lastFailure = "";
     private boolean sessionsTaken;
     private boolean closed;
-    private final DirectBuffer version = version();
+    private final DirectBuffer version = SessionCredentials.peerVersion();
     private boolean hasSaidVersion;
 
     /** The login state; an unused placeholder if the context has another credentials supplier. */
@@ -144,7 +140,7 @@ public final class ClusterLink implements BalancerSession {
         return false;
     }
 
-    /** Sends this peer's schema version first to each leader. Older leaders count and ignore it. */
+    /** Sends this peer's schema version first to each leader. */
     private boolean sayVersion() {
         hasSaidVersion = resume() && cluster.offer(version, 0, version.capacity()) > 0;
         return hasSaidVersion;
@@ -154,18 +150,6 @@ public final class ClusterLink implements BalancerSession {
     private boolean resume() {
         owesResumption = owesResumption && cluster.offer(resumption, 0, resumption.capacity()) <= 0;
         return !owesResumption;
-    }
-
-    private static DirectBuffer version() {
-        final UnsafeBuffer message =
-                new UnsafeBuffer(
-                        new byte
-                                [MessageHeaderEncoder.ENCODED_LENGTH
-                                        + PeerVersionEncoder.BLOCK_LENGTH]);
-        new PeerVersionEncoder()
-                .wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
-                .version(PeerVersionDecoder.SCHEMA_VERSION);
-        return message;
     }
 
     /**

@@ -16,7 +16,7 @@ import org.agrona.CloseHelper;
  * probe of that length returns. Otherwise the media driver's default applies, which fits any path.
  */
 final class FrameLengths implements AutoCloseable {
-    /** A worker before release 0.4 does not respond to probes. */
+    /** How long to wait for a probe, which a firewall may drop. */
     static final long PROBE_LIMIT_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** Aeron allows no frame that is longer than the longest message of its stream. */

@@ -35,9 +35,7 @@ public final class PayloadChannels {
      */
     private static final int VERSION_2_TERM_ID = 0x42525402;
 
-    /**
-     * From version 4 on, a worker states its schema version in the reserved value of each frame.
-     */
+    /** A worker states its schema version in the reserved value of each frame. */
     public static final ReservedValueSupplier WORKER_VERSION =
             (buffer, offset, length) -> RunDecoder.SCHEMA_VERSION;
 

@@ -26,7 +26,6 @@ public final class RunPublisher {
     }
 
     private static final int OPEN_RUN_VERSION = 2;
-    private static final int PING_VERSION = 5;
 
     private final WorkerOffer workers;
 
@@ -115,7 +114,7 @@ public final class RunPublisher {
                 .invokedArn(attributes.invokedArn())
                 .traceId(attributes.traceId())
                 .clientContext(attributes.clientContext());
-        // Older workers reject the last field, so it is left out where it is empty.
+        // The last field is left out where it is empty.
         if (attributes.tenantId().isEmpty()) {
             Downgrade.setVersion(openBuffer, OPEN_RUN_VERSION);
         } else {
@@ -154,8 +153,8 @@ public final class RunPublisher {
         if (placement.isPipelined) {
             run.isPipelined(BooleanType.TRUE);
         } else {
-            // Older workers reject the field isPipelined, so it is left out. A worker responds in
-            // the Run's version, and from version 3 on it reports its load with the result.
+            // The field isPipelined is left out. A worker responds in the Run's version, and from
+            // version 3 on it reports its load with the result.
             header.blockLength(RunEncoder.isPipelinedEncodingOffset())
                     .version(placement.workerVersion);
             run.limit(run.offset() + RunEncoder.isPipelinedEncodingOffset());
@@ -188,7 +187,7 @@ public final class RunPublisher {
         if (version == TransferOutput.NOT_CONNECTED) {
             return PingResult.REFUSED;
         }
-        if (version < PING_VERSION || isLocal(placement)) {
+        if (isLocal(placement)) {
             return PingResult.UNSUPPORTED;
         }
         ping.wrapAndApplyHeader(buffer, 0, header).workerId(placement.workerId);

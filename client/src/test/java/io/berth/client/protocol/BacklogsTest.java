@@ -98,7 +98,7 @@ class BacklogsTest {
 
     /** Ends the running call while two others wait, and returns how many runs were pipelined. */
     private long pipelineOne() {
-        world.out.workerVersion = 4;
+        world.out.workerVersion = 5;
         advise(1, 3);
         invoke(2, false);
         world.result(1, 1, 100, RunEnd.COMPLETED, "");

@@ -5,13 +5,13 @@ import static io.berth.client.protocol.ClientWorld.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.migration.LevelRule;
 import io.berth.schemas.payload.RunEnd;
 import io.berth.schemas.protocol.HomesEncoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.BookingMark;
-import io.berth.wire.ServerLimits;
 import io.berth.wire.StickyKey;
 import java.util.Comparator;
 import java.util.List;
@@ -43,7 +43,7 @@ class KeyedCallsTest {
 
     @BeforeEach
     void connect() {
-        world.peers.featureLevel = ServerLimits.LEVEL;
+        world.peers.featureLevel = LevelRule.STICKY_KEYS.level();
         world.connect().welcome(8);
     }
 

@@ -1,8 +1,6 @@
 package io.berth.node.access;
 
 import io.aeron.cluster.client.AeronCluster;
-import io.berth.cluster.AccessView;
-import io.berth.cluster.ServiceCounters;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.node.member.MemberContext;
 import io.berth.node.member.NodeAccess;
@@ -73,10 +71,7 @@ public final class AccessKeeper implements AutoCloseable {
                     enrol();
                 }
                 final List<String> removed = obsolete(list);
-                if (!removed.isEmpty()
-                        && node.status().isLeader()
-                        && node.counter(ServiceCounters.Kind.FEATURE_LEVEL)
-                                >= AccessView.NODE_REMOVAL_LEVEL) {
+                if (!removed.isEmpty() && node.status().isLeader()) {
                     forget(removed);
                 }
             } while (!thread.pause(POLL_MS));

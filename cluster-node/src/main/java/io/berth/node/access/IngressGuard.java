@@ -46,7 +46,7 @@ public final class IngressGuard implements ControlledFragmentHandler {
     private final SessionConnectRequestDecoder request = new SessionConnectRequestDecoder();
     private final LoginWindow workerLogins = new LoginWindow();
     private final LoginWindow otherLogins = new LoginWindow();
-    private final HeaderVersions versions = new HeaderVersions();
+    private final PeerVersions versions = new PeerVersions();
     private LoginWindow window;
     private ControlledFragmentHandler consensus;
     private BooleanSupplier isPaused = () -> false;
@@ -106,6 +106,7 @@ public final class IngressGuard implements ControlledFragmentHandler {
     void bindToRequest(final long sessionId) {
         if (requester != null) {
             bind(sessionId, requester);
+            versions.onConnectRequest(sessionId, requester);
             window.begin(sessionId, System.nanoTime());
         }
     }
@@ -133,7 +134,9 @@ public final class IngressGuard implements ControlledFragmentHandler {
             return Action.CONTINUE;
         }
         if (header.wrap(buffer, offset).templateId() == SessionMessageHeaderDecoder.TEMPLATE_ID) {
-            versions.lower(
+            versions.onMessage(
+                    buffer.getLong(offset + SESSION_ID, MessageHeaderDecoder.BYTE_ORDER),
+                    image,
                     buffer,
                     offset + AeronCluster.SESSION_HEADER_LENGTH,
                     length - AeronCluster.SESSION_HEADER_LENGTH);

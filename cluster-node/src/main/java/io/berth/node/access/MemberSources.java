@@ -31,8 +31,8 @@ import java.util.function.Predicate;
  * consensus protocols have no authentication. An unknown source triggers a background DNS refresh,
  * in case a member has moved.
  *
- * <p>Release 0.1 accepted any source. A node that started with older data therefore only warns,
- * until the cluster requires keys or {@code berth.cluster.sources} is set.
+ * <p>A node whose data comes from elsewhere, as after a restore, may have unlisted sources. It only
+ * warns, until the cluster requires keys or {@code berth.cluster.sources} is set.
  */
 public final class MemberSources implements SourceFilter {
     private static final long LOOK_UP_NS = TimeUnit.SECONDS.toNanos(1);

@@ -213,7 +213,7 @@ public final class SessionAuthenticator implements Authenticator {
         return false;
     }
 
-    /** Checks the session limits. Peers without a role count as workers: older ones send none. */
+    /** Checks the session limits. Peers without a role count as workers. */
     private boolean hasNoRoom(final Applicant applicant, final Grant grant, final long nowMs) {
         if (applicant.isCaller || grant != null && !grant.tenants().isEmpty()) {
             return callers.isReached(nowMs);

@@ -155,7 +155,8 @@ public final class PreparedResponses implements ResponseStreams {
         hasSeenElectionEnd = true;
         if (areMany && !leads && !isComplete && nowNs - nextStepNs >= 0) {
             nextStepNs = nowNs + STEP_NS;
-            // Older peers share a stream ID, so silencing it would silence their redirects too.
+            // Peers with a fixed stream ID share it, so silencing it would silence their redirects
+            // too.
             final List<ClientSession> step =
                     unopened(
                             session ->

@@ -1,7 +1,6 @@
 package io.berth.node.control;
 
 import io.berth.cluster.AuditLog;
-import io.berth.cluster.ServiceCounters;
 import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
 import io.berth.control.ControlRequest;
@@ -27,11 +26,6 @@ public final class AuditRoute implements ControlRoute {
         try (NodeOperations counters = NodeOperations.open(node.configuration().aeronDir())) {
             if (!counters.status().isLeader()) {
                 throw new ControlException(ControlException.BUSY, "it is not the leader");
-            }
-            if (counters.counter(ServiceCounters.Kind.FEATURE_LEVEL) < AuditLog.LEVEL) {
-                throw new ControlException(
-                        ControlException.NOT_FOUND,
-                        "the audit log needs feature level 3; 'berth cluster status' shows how to raise the level");
             }
         }
         final AuditLog log = node.access().view().audit();

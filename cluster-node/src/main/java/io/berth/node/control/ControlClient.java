@@ -1,7 +1,5 @@
 package io.berth.node.control;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlJson;
 import io.berth.control.Fields;
@@ -11,8 +9,6 @@ import io.berth.node.storage.BackupManifest;
 import io.berth.node.storage.NodeLog;
 import io.berth.node.storage.SnapshotBackup;
 import io.berth.placement.view.ClusterOverview;
-import io.berth.placement.view.CpuFigures;
-import io.berth.placement.view.FleetNeed;
 import io.berth.wire.Identity;
 import java.io.EOFException;
 import java.io.IOException;
@@ -52,22 +48,8 @@ public final class ControlClient implements NodeControl {
     /** Returns this node's view of the cluster. */
     public ClusterOverview overview() throws IOException {
         try (InputStream in = channel.open("/overview", null, REPORT_MS)) {
-            return readOverview(in.readNBytes(ControlJson.MAX_BYTES));
+            return ControlJson.read(in.readNBytes(ControlJson.MAX_BYTES), ClusterOverview.class);
         }
-    }
-
-    /** Parses an overview. Nodes of release 0.2 omit load figures, which become UNKNOWN. */
-    public static ClusterOverview readOverview(final byte[] json) throws IOException {
-        final ObjectNode cell = ControlJson.read(json, ObjectNode.class);
-        cell.putIfAbsent("load", cell.pojoNode(ClusterOverview.FleetLoad.UNKNOWN));
-        cell.putIfAbsent("demand", cell.arrayNode());
-        cell.putIfAbsent("need", cell.pojoNode(FleetNeed.UNKNOWN));
-        for (final JsonNode worker : cell.path("workers")) {
-            if (worker instanceof ObjectNode fields) {
-                fields.putIfAbsent("cpu", cell.pojoNode(CpuFigures.UNKNOWN));
-            }
-        }
-        return ControlJson.read(ControlJson.write(cell), ClusterOverview.class);
     }
 
     /** Returns the node's identity and counters. */
@@ -86,7 +68,7 @@ public final class ControlClient implements NodeControl {
                 : RestartMode.IN_PROCESS;
     }
 
-    /** Tells the node which member is to win the next election. Nodes before release 0.5 cannot. */
+    /** Tells the node which member is to win the next election. */
     public void preferLeader(final int successor) throws IOException {
         ask(PREFER + "?to=" + successor, REPORT_MS);
     }

@@ -4,6 +4,7 @@ import io.berth.code.FileTrees;
 import io.berth.node.disk.RecordingScanner.Mismatch;
 import io.berth.node.disk.RecordingScanner.Scan;
 import io.berth.node.disk.TermList.Entry;
+import io.berth.node.migration.ChecksumMigration;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,12 +18,10 @@ import java.util.function.Consumer;
 
 /**
  * Checks the data of a stopped node, and makes it consistent again after a power loss. It cuts off
- * only what the {@link SyncMark} does not cover, and adds checksums to what older releases wrote.
- * Nothing is changed before all checks have passed, and an interrupted recovery can run again.
+ * only what the {@link SyncMark} does not cover, and runs the {@link ChecksumMigration}. Nothing is
+ * changed before all checks have passed, and an interrupted recovery can run again.
  */
 public final class Recovery {
-    /** A marker file that exists while checksums are being added to old frames. */
-    private static final String ADDING_CHECKSUMS = "adding-checksums";
 
     private static final int SNAPSHOT_PARTS = 2;
 
@@ -34,17 +33,15 @@ public final class Recovery {
         BACKUP
     }
 
-    private record Range(Recording recording, long from, long to) {}
-
     private final Path nodeDir;
     private final Path archiveDir;
     private final Holder holder;
-    private final RecordingScanner scanner = new RecordingScanner();
+    private final RecordingScanner scanner;
     private final List<String> notes = new ArrayList<>();
     private final List<Entry> dropped = new ArrayList<>();
 
     private final Map<Recording, Long> ends = new HashMap<>();
-    private final List<Range> withoutChecksums = new ArrayList<>();
+    private final ChecksumMigration checksums;
 
     private SyncMark mark;
     private TermList terms;
@@ -52,10 +49,12 @@ public final class Recovery {
     private Recording log;
     private boolean isVoteLost;
 
-    private Recovery(final Path nodeDir, final Holder holder) {
+    private Recovery(final Path nodeDir, final Holder holder, final RecordingScanner scanner) {
+        this.scanner = scanner;
         this.nodeDir = nodeDir;
         this.holder = holder;
         archiveDir = nodeDir.resolve("archive");
+        checksums = new ChecksumMigration(archiveDir);
     }
 
     /**
@@ -69,8 +68,17 @@ public final class Recovery {
     public static boolean run(
             final Path nodeDir, final boolean isOnlyNode, final Consumer<String> log)
             throws IOException {
+        return run(nodeDir, isOnlyNode, log, new RecordingScanner());
+    }
+
+    static boolean run(
+            final Path nodeDir,
+            final boolean isOnlyNode,
+            final Consumer<String> log,
+            final RecordingScanner scanner)
+            throws IOException {
         final Recovery recovery =
-                new Recovery(nodeDir, isOnlyNode ? Holder.ONLY_NODE : Holder.MEMBER);
+                new Recovery(nodeDir, isOnlyNode ? Holder.ONLY_NODE : Holder.MEMBER, scanner);
         if (recovery.hasArchive()) {
             recovery.inspect();
             // Preserve modification times, which show how long the node was down.
@@ -90,12 +98,12 @@ public final class Recovery {
 
     /** Throws unless a node could start from this copy of its data. Changes nothing. */
     public static void verify(final Path directory) throws IOException {
-        new Recovery(directory, Holder.BACKUP).inspect();
+        new Recovery(directory, Holder.BACKUP, new RecordingScanner()).inspect();
     }
 
     /** Returns the position at which a node would continue the log of a backup. */
     public static long logEnd(final Path backup) throws IOException {
-        final Recovery recovery = new Recovery(backup, Holder.BACKUP);
+        final Recovery recovery = new Recovery(backup, Holder.BACKUP, new RecordingScanner());
         recovery.inspect();
         return recovery.ends.getOrDefault(recovery.log, 0L);
     }
@@ -140,8 +148,7 @@ public final class Recovery {
                 ends.put(other, scan(other, other.start(), Long.MAX_VALUE).messageEnd());
             }
         }
-        // An older release changes entries without updating their checksums.
-        if (mark != null && withoutChecksums.isEmpty() && !isAddingChecksums()) {
+        if (mark != null && checksums.isCatalogChecked()) {
             try {
                 catalog.verifyChecksums(terms.recordings(mark));
             } catch (final DamageException damage) {
@@ -230,7 +237,7 @@ public final class Recovery {
                         log.start(),
                         newest(snapshots, mark == null ? limit : Math.min(synced, limit)));
         // Older log is scanned only to add missing checksums. The scrub reports its damage.
-        if (holder != Holder.BACKUP && (mark == null || isAddingChecksums())) {
+        if (holder != Holder.BACKUP && (mark == null || checksums.isUnfinished())) {
             scan(log, log.start(), from);
         }
         final Scan scan = scan(log, from, limit);
@@ -266,25 +273,27 @@ public final class Recovery {
                 mark != null
                         && recording == log
                         && strict.position() < mark.position()
-                        && !isAddingChecksums();
+                        && !checksums.isUnfinished();
         if (!RecordingScanner.WRONG_CHECKSUM.equals(strict.problem()) || isSynced) {
             return strict;
         }
         final Scan lenient = scanner.scan(recording, strict.messageEnd(), to, Mismatch.ACCEPT);
-        if (!lenient.lacksChecksums() && !isAddingChecksums()) {
+        if (!lenient.lacksChecksums() && !checksums.isUnfinished()) {
             return strict;
         }
-        withoutChecksums.add(new Range(recording, strict.messageEnd(), lenient.messageEnd()));
+        checksums.add(
+                () ->
+                        scanner.scan(
+                                recording,
+                                strict.messageEnd(),
+                                lenient.messageEnd(),
+                                Mismatch.ADD_CHECKSUM));
         return lenient;
-    }
-
-    private boolean isAddingChecksums() {
-        return Files.exists(archiveDir.resolve(ADDING_CHECKSUMS));
     }
 
     /** Rewrites unsynced data, which after a failed fsync may exist only in the page cache. */
     private void rewriteUnsynced() throws IOException {
-        final boolean isAll = isAddingChecksums();
+        final boolean isAll = checksums.isUnfinished();
         if (log == null || mark == null && !isAll) {
             return;
         }
@@ -305,9 +314,7 @@ public final class Recovery {
 
     private void apply() throws IOException {
         rewriteUnsynced();
-        if (!withoutChecksums.isEmpty()) {
-            DurableFiles.write(archiveDir.resolve(ADDING_CHECKSUMS), new byte[0]);
-        }
+        checksums.begin();
         if (isVoteLost) {
             DurableFiles.delete(VoteFile.file(nodeDir));
         }
@@ -322,9 +329,7 @@ public final class Recovery {
             end.getKey().cutAt(end.getValue());
             catalog.stop(end.getKey().id(), end.getValue());
         }
-        for (final Range range : withoutChecksums) {
-            scanner.scan(range.recording, range.from, range.to, Mismatch.ADD_CHECKSUM);
-        }
+        checksums.run();
         catalog.save();
         DurableFiles.syncTree(archiveDir);
         if (log != null) {
@@ -337,6 +342,6 @@ public final class Recovery {
                                     logEnd,
                                     Math.max(newestSnapshot, mark == null ? 0 : mark.position())));
         }
-        DurableFiles.delete(archiveDir.resolve(ADDING_CHECKSUMS));
+        checksums.finish();
     }
 }

@@ -27,7 +27,7 @@ record SyncMark(long position, int entries, int entriesChecksum, long vote) {
         return nodeDir.resolve("archive").resolve("synced");
     }
 
-    /** Returns null if there is none, as in the data of releases 0.1 and 0.2. */
+    /** Returns null if there is none, as in a backup or in data without checksums. */
     static SyncMark read(final Path nodeDir) throws IOException {
         final Path file = file(nodeDir);
         if (!Files.exists(file)) {

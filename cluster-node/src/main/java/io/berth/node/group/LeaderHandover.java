@@ -79,7 +79,7 @@ final class LeaderHandover implements AutoCloseable {
         try {
             return other.ask(PATH, null, RESPONSE_MS).number(CAN_LEAD) == 1;
         } catch (final IOException unknown) {
-            // The member is down, is starting, or runs release 0.3 or older.
+            // The member is down or starting.
             return false;
         }
     }

@@ -14,7 +14,8 @@ import java.nio.file.Path;
 /**
  * Keeps the application version, which this node writes into new terms and snapshots, in line with
  * the cluster's feature level. A node without a log starts at the newest level: it either creates a
- * new cluster or learns the actual level before it can lead. Thread-safe.
+ * new cluster or learns the actual level before it can lead. Its terms raise a level below {@link
+ * FeatureLevel#OLDEST_SERVED}. Thread-safe.
  */
 final class LoggedVersion {
     private final int restoredEpoch;
@@ -28,7 +29,7 @@ final class LoggedVersion {
             final Path log =
                     nodeDir.resolve("cluster").resolve(RecordingLog.RECORDING_LOG_FILE_NAME);
             final boolean isNew = !Files.exists(log) || Files.size(log) == 0;
-            featureLevel = isNew ? FeatureLevel.NEWEST : FeatureLevel.FIRST;
+            featureLevel = isNew ? FeatureLevel.NEWEST : FeatureLevel.OLDEST_SERVED;
         } catch (final IOException failure) {
             throw NodeStartException.badEnvironment(failure.getMessage());
         }
@@ -47,7 +48,7 @@ final class LoggedVersion {
 
     /** Sets the feature level for the next term. */
     synchronized void featureLevel(final int level) {
-        featureLevel = level;
+        featureLevel = Math.max(level, FeatureLevel.OLDEST_SERVED);
         if (consensus != null) {
             keepIn(consensus);
         }

@@ -8,6 +8,7 @@ import io.berth.control.NodeListWatch;
 import io.berth.metrics.MetricsServer;
 import io.berth.node.control.ControlServer;
 import io.berth.node.member.Membership;
+import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeCertificate;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeLocks;
@@ -169,8 +170,9 @@ public final class NodeLauncher {
             configuration.access().recoverMasterKey(configuration.nodeDir());
             process = name + ' ' + configuration.nodeId();
             final ProcessLog log = new ProcessLog(err, process);
-            try (ControlServer control =
-                            new ControlServer(configuration, member.access(log), log, run);
+            final NodeAccess access = member.access(log);
+            StartChecks.otherMembers(configuration, access::identity);
+            try (ControlServer control = new ControlServer(configuration, access, log, run);
                     RosterKeeper roster =
                             new RosterKeeper(configuration, log, run.ended::countDown)) {
                 control.openRoute(NodeListWatch.PATH, roster::serve);

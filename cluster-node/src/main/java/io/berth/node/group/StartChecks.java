@@ -1,11 +1,18 @@
 package io.berth.node.group;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.berth.cluster.OldPeers;
+import io.berth.cluster.ServiceCounters.Kind;
 import io.berth.code.FileTrees;
+import io.berth.concurrent.BackgroundThread;
+import io.berth.control.ControlChannel;
+import io.berth.node.control.ControlClient;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeProfile;
 import io.berth.node.member.NodeStartException;
+import io.berth.placement.state.FeatureLevel;
+import io.berth.wire.Identity;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.BindException;
@@ -14,8 +21,17 @@ import java.nio.channels.DatagramChannel;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
-/** Checks ports and shared memory before the start, so that a problem gets a clear message. */
+/**
+ * Checks ports, shared memory and the other members before the start, so that a problem gets a
+ * clear message.
+ */
 final class StartChecks {
     /** The bytes for counters, error logs, IPC between components and consensus traffic. */
     private static final long FIXED_SHARED_MEMORY = 24L << 20;
@@ -30,6 +46,9 @@ final class StartChecks {
 
     /** A session takes two file handles, and its peer's control requests take more. */
     private static final int HANDLES_PER_SESSION = 5;
+
+    /** A member whose host is down must not delay the start for long. */
+    private static final long MEMBER_WAIT_MS = 3_000;
 
     private StartChecks() {}
 
@@ -101,6 +120,56 @@ final class StartChecks {
                         what + " can't be bound: " + FileTrees.reason(e));
             }
         }
+    }
+
+    /**
+     * Throws if a running member is older than release 0.5. As its leader, this one would raise the
+     * feature level beyond what that member supports, which ends it and cannot be undone.
+     */
+    static void otherMembers(final NodeConfiguration configuration, final Supplier<Identity> key) {
+        final List<ControlChannel> others = configuration.otherNodes(key);
+        final BlockingQueue<Map.Entry<String, Map<String, Long>>> reports =
+                new LinkedBlockingQueue<>();
+        for (final ControlChannel other : others) {
+            BackgroundThread.daemons("berth-member-version")
+                    .newThread(
+                            () -> reports.add(Map.entry(other.address(), countersOf(other, key))))
+                    .start();
+        }
+        try {
+            for (int i = 0; i < others.size(); i++) {
+                final Map.Entry<String, Map<String, Long>> report =
+                        reports.poll(MEMBER_WAIT_MS, TimeUnit.MILLISECONDS);
+                if (report == null
+                        || counter(report.getValue(), Kind.FEATURE_LEVEL)
+                                >= FeatureLevel.OLDEST_SERVED) {
+                    return; // An older member cannot take part at that level.
+                }
+                final long newest = counter(report.getValue(), Kind.NEWEST_FEATURE_LEVEL);
+                if (newest > 0 && newest < FeatureLevel.OLDEST_SERVED) {
+                    throw NodeStartException.badConfiguration(
+                            "the member at "
+                                    + report.getKey()
+                                    + " is older than release 0.5: "
+                                    + OldPeers.UPGRADE_STEP);
+                }
+            }
+        } catch (final InterruptedException ending) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static Map<String, Long> countersOf(
+            final ControlChannel member, final Supplier<Identity> key) {
+        try {
+            return new ControlClient(member.address(), key.get()).report().byLabel();
+        } catch (final IOException silent) {
+            return Map.of();
+        }
+    }
+
+    private static long counter(final Map<String, Long> counters, final Kind kind) {
+        return counters.getOrDefault(kind.label(), 0L);
     }
 
     /** Throws if the media driver's file system has too little free space. */

@@ -81,8 +81,8 @@ public final class Membership {
     }
 
     /**
-     * Returns the ids of the recorded members in ascending order. The result is empty for data of
-     * releases 0.1 and 0.2, after a restore, and if the record is damaged.
+     * Returns the ids of the recorded members in ascending order. The result is empty before the
+     * first start with a record, after a restore, and if the record is damaged.
      */
     public static Optional<List<Integer>> recorded(final Path nodeDir) {
         try {

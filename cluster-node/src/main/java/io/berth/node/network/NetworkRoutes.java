@@ -191,10 +191,9 @@ public final class NetworkRoutes {
 
     private void serveSession(final ControlRequest request) throws IOException {
         if (links().isRequired()) {
-            // Only the command of release 0.4 asks this.
+
             throw new ControlException(
-                    ControlException.REFUSED,
-                    "it requires links and sends no UDP: upgrade this host to release 0.5");
+                    ControlException.REFUSED, "it requires links and sends no UDP");
         }
         final long port = request.number("port");
         if (port < 1_024 || port > 65_535 || request.body(SESSION_BYTES).length < SESSION_BYTES) {

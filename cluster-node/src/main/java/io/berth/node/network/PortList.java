@@ -14,7 +14,7 @@ import java.io.IOException;
  * @param responsePorts the range of those, for messages.
  * @param frameLength the longest datagram that it exchanges with its group, in bytes.
  * @param links whether it uses links, and its exceptions.
- * @param caller the address from which the request came, or an empty string from release 0.4.
+ * @param caller the address from which the request came.
  */
 public record PortList(
         int id,
@@ -27,7 +27,7 @@ public record PortList(
     static final String PATH = "/network/ports";
     private static final int LIMIT_MS = 5_000;
 
-    /** Asks the process at this control service. An older release responds with an error. */
+    /** Asks the process at this control service. */
     public static PortList ask(final ControlChannel process) throws IOException {
         final Fields fields = process.ask(PATH, null, LIMIT_MS);
         return new PortList(

@@ -103,7 +103,7 @@ final class DigestWatch implements AutoCloseable {
                     break;
                 }
             } catch (final IOException ignored) {
-                // A node that is down, damaged or of an older release has no vote.
+                // A node that is down or damaged has no vote.
             }
         }
         return responses;

@@ -47,7 +47,7 @@ public record RosterReport(int id, int generation, String ingress, Roster roster
                 .toList();
     }
 
-    /** Returns nothing if that member does not respond, or runs an older release. */
+    /** Returns nothing if that member does not respond. */
     public static Optional<RosterReport> of(final MemberEndpoints member, final Roster own) {
         try {
             final Fields fields =

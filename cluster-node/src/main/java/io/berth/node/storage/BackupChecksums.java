@@ -16,7 +16,7 @@ import java.util.List;
 
 /**
  * The SHA-256 digests in a backup's manifest, which cover the backup's files and the manifest
- * itself. Code files are named by their digests. Backups of releases 0.1 and 0.2 have none.
+ * itself. Code files are named by their digests. The oldest backups have none.
  */
 public final class BackupChecksums {
     private static final String FILES = "files";

@@ -1,5 +1,6 @@
 package io.berth.placement.message;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.state.StateDigest;
 import io.berth.schemas.protocol.BookingOverEncoder;
 import io.berth.schemas.protocol.ClientUnknownEncoder;
@@ -147,7 +148,7 @@ public final class ClientMessages {
             digest.add(invocationId).add(token).add(sandboxId).add(sandboxSlot);
             digest.add(workerId).add(incarnation).add(functionId).add(functionVersion);
             digest.add(timeoutNs).add(payloadLength).add(cellEpoch).add(kind.value());
-            if (level >= 3) {
+            if (LevelRule.CPU_LOAD.appliesAt(level)) {
                 digest.add(cpuShare).add(availableCpu).add(cpuDemand);
             }
         }

@@ -30,8 +30,7 @@ public abstract class EgressMessage {
 
     /** The newest schema version in which the message may be sent at its feature level. */
     public final int newestVersion() {
-        // Release 0.2 sends messages of version 2 at level 1, too.
-        return Math.max(2, level);
+        return level;
     }
 
     final void addTo(final StateDigest digest) {

@@ -91,7 +91,7 @@ public final class OperatorMessages {
         /** Bit z: zone z is evacuated. */
         public long evacuatedZones;
 
-        /** The lease and payload settings, or null below feature level 2. */
+        /** The lease and payload settings, or null in an old Raft log. */
         public Preface.OfPolicy preface;
 
         public PolicyReply() {
@@ -166,7 +166,7 @@ public final class OperatorMessages {
     public static final class StatusReply extends OperatorMessage {
         public Status status;
 
-        /** The booking counters, or null below feature level 2. */
+        /** The booking counters, or null in an old Raft log. */
         public Preface.OfStatus preface;
 
         public StatusReply() {

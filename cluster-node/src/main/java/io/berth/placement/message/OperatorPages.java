@@ -1,5 +1,6 @@
 package io.berth.placement.message;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.Operators;
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementCommands.FunctionSettings;
@@ -12,11 +13,9 @@ import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.PageOfInvocationsEncoder;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
-import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.TenantPageEncoder;
 import io.berth.schemas.protocol.WorkerPageEncoder;
 import io.berth.schemas.protocol.WorkerState;
-import io.berth.wire.MicroVms;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.MutableDirectBuffer;
@@ -78,32 +77,11 @@ public final class OperatorPages {
     /** A page of functions, each of which is digested as a separate output. */
     public static final class FunctionPage extends Page<FunctionDescription> {
 
-        /** The functions' booking details, or null below feature level 2. */
+        /** The functions' booking details, or null in an old Raft log. */
         public Preface.OfFunctions preface;
-
-        private SandboxKind processShownAs = SandboxKind.PROCESS;
-        private SandboxKind serverShownAs = SandboxKind.SERVER;
 
         public FunctionPage() {
             super(22);
-        }
-
-        /** Shows SERVER functions as SYNTHETIC, which also have no code, for older clients. */
-        public void hideServers() {
-            serverShownAs = SandboxKind.SYNTHETIC;
-        }
-
-        private SandboxKind shown(final SandboxKind kind) {
-            return switch (kind) {
-                case PROCESS -> processShownAs;
-                case SERVER -> serverShownAs;
-                default -> kind;
-            };
-        }
-
-        /** Shows PROCESS functions as HANDLER, for older clients that do not know that kind. */
-        public void forReleasedPeer() {
-            processShownAs = SandboxKind.HANDLER;
         }
 
         @Override
@@ -141,7 +119,7 @@ public final class OperatorPages {
                         .memoryMb(Integer.toUnsignedLong(settings.memoryMb()))
                         .reservedConcurrency(settings.reservedConcurrency())
                         .maxQueued(Integer.toUnsignedLong(settings.maxQueued()))
-                        .kind(shown(settings.kind()))
+                        .kind(settings.kind())
                         .version(Integer.toUnsignedLong(function.version()))
                         .inFlight(function.inFlight())
                         .queued(function.queued())
@@ -206,7 +184,7 @@ public final class OperatorPages {
             for (final WorkerDescription worker : items) {
                 digest.add(FIRST_KIND + 26);
                 worker.digest(digest);
-                if (level >= 3) {
+                if (LevelRule.CPU_LOAD.appliesAt(level)) {
                     worker.cpu().digest(digest);
                 }
             }
@@ -294,12 +272,12 @@ public final class OperatorPages {
             digest.add(reason.value());
             for (final TenantDescription tenant : items) {
                 tenant.digest(digest);
-                if (level >= 3) {
+                if (LevelRule.FAIR_SHARES.appliesAt(level)) {
                     digest.add(tenant.memoryQuotaMb())
                             .add(tenant.codeQuotaMb())
                             .add(tenant.usedMemoryMb());
                 }
-                if (level >= MicroVms.LEVEL) {
+                if (LevelRule.MICRO_VMS.appliesAt(level)) {
                     digest.add(tenant.requiresMicroVms() ? 1 : 0);
                 }
             }
@@ -398,7 +376,7 @@ public final class OperatorPages {
     /** A page of open invocations. */
     public static final class InvocationPage extends Page<InvocationDescription> {
 
-        /** Details of the bookings on this page, or null below feature level 2. */
+        /** Details of the bookings on this page, or null in an old Raft log. */
         public Preface.OfInvocations preface;
 
         public InvocationPage() {

@@ -1,5 +1,6 @@
 package io.berth.placement.message;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.LogEntries;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.message.OperatorMessages.StatusReply;
@@ -146,7 +147,7 @@ public final class OperatorRequests {
             final StateDigest digest = log.begin(10, timestampNs);
             digest.add(sessionId).add(correlationId).add(tenant).add(concurrencyLimit).add(weight);
             digest.add(maxQueued);
-            if (log.core.state.level.isAtLeast(3)) {
+            if (log.core.state.level.has(LevelRule.FAIR_SHARES)) {
                 digest.add(memoryQuotaMb).add(codeQuotaMb);
             }
             if (!log.core.epochs.refuses(sessionId, correlationId)) {

@@ -12,12 +12,10 @@ import java.util.List;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Fields that feature level 2 adds to an existing operator response. They are sent as a separate,
- * unnumbered message before that response, to clients that understand them.
+ * Fields that extend an operator response. They are sent as a separate, unnumbered message before
+ * that response, to clients that understand them.
  */
 public interface Preface {
-    /** Clients with an older schema version do not receive this message. */
-    int SINCE_VERSION = 2;
 
     /** Adds all fields to the digest. */
     void digest(StateDigest digest);

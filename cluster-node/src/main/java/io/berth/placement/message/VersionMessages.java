@@ -1,5 +1,6 @@
 package io.berth.placement.message;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.LogEntries;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.state.StateDigest;
@@ -81,7 +82,7 @@ public final class VersionMessages {
         @Override
         public void apply(final long timestampNs, final LogEntries log) {
             OperatorRequests.add(guard.addTo(log.begin(234, timestampNs)), settings);
-            if (log.core.state.level.isAtLeast(3)) {
+            if (log.core.state.level.has(LevelRule.DEPLOY_OPTIONS)) {
                 log.digest
                         .add(perSandbox)
                         .add(bookings == null ? -1 : bookings.value())

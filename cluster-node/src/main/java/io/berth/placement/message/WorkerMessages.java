@@ -1,5 +1,6 @@
 package io.berth.placement.message;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.state.StateDigest;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.CancelRunEncoder;
@@ -183,7 +184,7 @@ public final class WorkerMessages {
             super.digest(digest);
             digest.add(functionId).add(functionVersion).add(timeoutNs).add(startUpNs);
             digest.add(memoryMb).add(sandboxSlots).add(kind.value()).add(functionName).add(code);
-            if (level >= 3) {
+            if (LevelRule.CPU_LOAD.appliesAt(level)) {
                 digest.add(startTimeoutNs).add(isProvisioned);
             }
         }

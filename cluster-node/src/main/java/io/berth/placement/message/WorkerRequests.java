@@ -2,6 +2,7 @@ package io.berth.placement.message;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.LogEntries;
 import io.berth.placement.state.StateDigest;
 import io.berth.schemas.protocol.RefuseReason;
@@ -50,7 +51,7 @@ public final class WorkerRequests {
             final int worker =
                     log.core.workerSessions.current(
                             sessionId, workerId, registrationEpoch, lastCommandApplied);
-            final boolean hasLoad = load.cores > 0 && log.core.state.level.isAtLeast(3);
+            final boolean hasLoad = load.cores > 0 && log.core.state.level.has(LevelRule.CPU_LOAD);
             if (hasLoad) {
                 load.addTo(digest);
             }

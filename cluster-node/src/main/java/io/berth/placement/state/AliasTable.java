@@ -2,7 +2,7 @@ package io.berth.placement.state;
 
 import io.berth.schemas.snapshot.AliasEncoder;
 
-/** The aliases of functions. Exists from feature level 2. */
+/** The aliases of functions. */
 public final class AliasTable extends RecordTable {
     private static final RowLayout ROW = new RowLayout(new AliasEncoder());
 

@@ -1,5 +1,6 @@
 package io.berth.placement.state;
 
+import io.berth.migration.LevelRule;
 import io.berth.wire.CpuLoad;
 import java.util.Arrays;
 
@@ -112,7 +113,7 @@ public final class Candidates {
     }
 
     private long cpuForStarts(final long available) {
-        return level.isAtLeast(FeatureLevel.FEWER_STARTS)
+        return level.has(LevelRule.FEWER_STARTS)
                 ? Math.max(available, LEAST_FOR_STARTS)
                 : 2 * available + CpuLoad.ONE;
     }

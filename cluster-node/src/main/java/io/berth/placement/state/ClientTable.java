@@ -1,5 +1,6 @@
 package io.berth.placement.state;
 
+import io.berth.migration.LevelRule;
 import io.berth.schemas.snapshot.BookingClientsEncoder;
 import io.berth.schemas.snapshot.ClientWorkersEncoder;
 import io.berth.schemas.snapshot.ClientsEncoder;
@@ -53,7 +54,7 @@ public final class ClientTable extends RecordTable {
     static final IntColumn DEADLINE_PLACE = ROW.index();
 
     static {
-        ROW.sinceLevel(2, new BookingClientsEncoder());
+        ROW.sinceLevel(LevelRule.BOOKINGS.level(), new BookingClientsEncoder());
     }
 
     /** Number of calls waiting inside the client, as last reported. Affects no decision. */
@@ -63,7 +64,7 @@ public final class ClientTable extends RecordTable {
     public static final LongColumn HELD_UNTIL_NS = ROW.word("heldUntilNs");
 
     static {
-        ROW.sinceLevel(FeatureLevel.OWN_WORKERS, new ClientWorkersEncoder());
+        ROW.sinceLevel(LevelRule.OWN_WORKERS.level(), new ClientWorkersEncoder());
     }
 
     /** The ID of the worker in the client's process, or 0. That worker may be gone. */

@@ -1,5 +1,6 @@
 package io.berth.placement.state;
 
+import io.berth.migration.LevelRule;
 import io.berth.schemas.snapshot.BookingCellEncoder;
 import io.berth.schemas.snapshot.CellEncoder;
 import io.berth.schemas.snapshot.FairSharesEncoder;
@@ -208,7 +209,7 @@ public final class ClusterTable extends RecordTable {
     static final IntColumn SKIPPED_ROOT = ROW.index();
 
     static {
-        ROW.sinceLevel(2, new BookingCellEncoder());
+        ROW.sinceLevel(LevelRule.BOOKINGS.level(), new BookingCellEncoder());
     }
 
     /** Total booked runs started, excluding each booking's first. */
@@ -224,14 +225,14 @@ public final class ClusterTable extends RecordTable {
     public static final LongColumn LEASE_EXTRA_NS = ROW.word("leaseExtraNs");
 
     static {
-        ROW.sinceLevel(3, new FairSharesEncoder());
+        ROW.sinceLevel(LevelRule.FAIR_SHARES.level(), new FairSharesEncoder());
     }
 
     /** Cluster time until which out-of-turn sandbox reuse is suspended (rule 60). */
     public static final LongColumn TURNS_UNTIL_NS = ROW.word("turnsUntilNs");
 
     static {
-        ROW.sinceLevel(FeatureLevel.OUTAGES, new OutagesEncoder());
+        ROW.sinceLevel(LevelRule.OUTAGES.level(), new OutagesEncoder());
     }
 
     /** How long standing bookings serve without a leader, or 0 if none are granted (rule 66). */

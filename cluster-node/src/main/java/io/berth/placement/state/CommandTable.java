@@ -1,5 +1,6 @@
 package io.berth.placement.state;
 
+import io.berth.migration.LevelRule;
 import io.berth.schemas.snapshot.CommandsEncoder;
 import io.berth.schemas.snapshot.SharedCommandsEncoder;
 
@@ -30,7 +31,7 @@ public final class CommandTable extends RecordTable {
     static final IntColumn LIST_NEXT = ROW.int32("listNext", NONE);
 
     static {
-        ROW.sinceLevel(2, new SharedCommandsEncoder());
+        ROW.sinceLevel(LevelRule.SHARED_SANDBOXES.level(), new SharedCommandsEncoder());
     }
 
     /** Number of the slot in the sandbox. */

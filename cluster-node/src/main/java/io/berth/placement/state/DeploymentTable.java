@@ -1,10 +1,10 @@
 package io.berth.placement.state;
 
+import io.berth.migration.LevelRule;
 import io.berth.schemas.snapshot.DeploymentEncoder;
 import io.berth.schemas.snapshot.DeploymentPartsEncoder;
-import io.berth.wire.ServerLimits;
 
-/** Version numbers and rollback data of functions and versions. Exists from feature level 2. */
+/** Version numbers and rollback data of functions and versions. */
 public final class DeploymentTable extends RecordTable {
     private static final RowLayout ROW = new RowLayout(new DeploymentEncoder());
 
@@ -47,7 +47,7 @@ public final class DeploymentTable extends RecordTable {
     public static final TextColumn DOCUMENT = ROW.text("document");
 
     static {
-        ROW.sinceLevel(ServerLimits.LEVEL, new DeploymentPartsEncoder());
+        ROW.sinceLevel(LevelRule.TENANT_IDS.level(), new DeploymentPartsEncoder());
     }
 
     static final IntColumn SERVER_HEAD = ROW.index("serverHead");

@@ -1,25 +1,21 @@
 package io.berth.placement.state;
 
+import io.berth.migration.LevelRule;
+
 /**
  * The set of features that a cluster has enabled. The first entry of a term raises the level, so it
  * changes at the same entry on every node and in every replay; it never decreases. Any decision,
  * digest or snapshot that differs from a released version's must check {@link #isAtLeast}.
  */
 public final class FeatureLevel {
-    /** The feature level of release 0.1. */
+    /** The level of a state before its first term. */
     public static final int FIRST = 1;
 
-    /** The level from which clients report their demand, and functions have handovers. */
-    public static final int DEMAND = 4;
-
-    /** The level from which the cluster has an outage policy and recognises mass silence. */
-    public static final int OUTAGES = 4;
-
-    /** The level from which the balancer prefers the worker in a client's process. */
-    public static final int OWN_WORKERS = 5;
-
-    /** The level from which a worker gets one start at a time for each core, instead of two. */
-    public static final int FEWER_STARTS = 5;
+    /**
+     * The lowest level at which a leader of this release serves. It is also the oldest schema
+     * version that a peer may have, so every node supports it.
+     */
+    public static final int OLDEST_SERVED = 5;
 
     /** The highest level that this release supports; new clusters start with it. */
     public static final int NEWEST = 6;
@@ -31,6 +27,11 @@ public final class FeatureLevel {
     /** Returns whether the features of this level are enabled. */
     public boolean isAtLeast(final int level) {
         return inForce >= level;
+    }
+
+    /** Returns whether the rule applies, which it does unless an old Raft log is replayed. */
+    public boolean has(final LevelRule rule) {
+        return rule.appliesAt(inForce);
     }
 
     public int inForce() {

@@ -1,12 +1,12 @@
 package io.berth.placement.state;
 
+import io.berth.migration.LevelRule;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.snapshot.BookingFunctionsEncoder;
 import io.berth.schemas.snapshot.FunctionEncoder;
 import io.berth.schemas.snapshot.FunctionHandoversEncoder;
 import io.berth.schemas.snapshot.FunctionLoadsEncoder;
 import io.berth.schemas.snapshot.FunctionTenanciesEncoder;
-import io.berth.wire.ServerLimits;
 import org.agrona.collections.Int2IntCounterMap;
 
 /** Functions, their settings, counts, queue and sandboxes. */
@@ -221,7 +221,7 @@ public final class FunctionTable extends RecordTable {
     public static final TextColumn CODE = ROW.text("code");
 
     static {
-        ROW.sinceLevel(2, new BookingFunctionsEncoder());
+        ROW.sinceLevel(LevelRule.BOOKINGS.level(), new BookingFunctionsEncoder());
     }
 
     /** The function's BookingMode. */
@@ -273,7 +273,7 @@ public final class FunctionTable extends RecordTable {
     static final IntColumn ALIAS_TAIL = ROW.index();
 
     static {
-        ROW.sinceLevel(3, new FunctionLoadsEncoder());
+        ROW.sinceLevel(LevelRule.CPU_LOAD.level(), new FunctionLoadsEncoder());
     }
 
     /** Millicores that one call needs; 0 until a worker has measured it. */
@@ -300,14 +300,14 @@ public final class FunctionTable extends RecordTable {
     static final IntColumn IDLE_NEXT = ROW.index("idleNext");
 
     static {
-        ROW.sinceLevel(FeatureLevel.DEMAND, new FunctionHandoversEncoder());
+        ROW.sinceLevel(LevelRule.HANDOVERS.level(), new FunctionHandoversEncoder());
     }
 
     /** 1 during a handover, which ends at {@link #MOVE_AT_NS} at the latest. */
     public static final IntColumn IN_HANDOVER = ROW.bits("inHandover", 1);
 
     static {
-        ROW.sinceLevel(ServerLimits.LEVEL, new FunctionTenanciesEncoder());
+        ROW.sinceLevel(LevelRule.TENANT_IDS.level(), new FunctionTenanciesEncoder());
     }
 
     /** ISOLATES, PARTITION or 0 (rule 74). */

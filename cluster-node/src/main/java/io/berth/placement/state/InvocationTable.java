@@ -1,5 +1,6 @@
 package io.berth.placement.state;
 
+import io.berth.migration.LevelRule;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.snapshot.BookingsEncoder;
 import io.berth.schemas.snapshot.InvocationLoadsEncoder;
@@ -109,7 +110,7 @@ public final class InvocationTable extends RecordTable {
     public static final IntColumn DEADLINE_PLACE = ROW.index();
 
     static {
-        ROW.sinceLevel(2, new BookingsEncoder());
+        ROW.sinceLevel(LevelRule.BOOKINGS.level(), new BookingsEncoder());
     }
 
     /** 0 unless the placement is a booking; then UNHEARD until its worker reports it, or HEARD. */
@@ -146,7 +147,7 @@ public final class InvocationTable extends RecordTable {
     static final IntColumn TENANT_NEXT = ROW.index();
 
     static {
-        ROW.sinceLevel(3, new InvocationLoadsEncoder());
+        ROW.sinceLevel(LevelRule.CPU_LOAD.level(), new InvocationLoadsEncoder());
     }
 
     /** Millicores that the invocation adds to its worker's demand while it holds a slot. */
@@ -156,7 +157,7 @@ public final class InvocationTable extends RecordTable {
     public static final IntColumn RENEWALS = ROW.bits("renewals", 5);
 
     static {
-        ROW.sinceLevel(FeatureLevel.OUTAGES, new StandingBookingsEncoder());
+        ROW.sinceLevel(LevelRule.OUTAGES.level(), new StandingBookingsEncoder());
     }
 
     /** 0 unless the placement is a standing booking; then WHILE_USED, LASTING or UNCALLED. */

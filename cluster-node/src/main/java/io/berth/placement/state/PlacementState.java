@@ -2,6 +2,7 @@ package io.berth.placement.state;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.WorkerState;
 import io.berth.wire.ServerLimits;
@@ -38,7 +39,7 @@ public final class PlacementState {
 
     public final ServerTable servers = new ServerTable();
 
-    /** Tables that are empty and excluded from digests below feature level 2. */
+    /** Tables that are empty and excluded from digests before {@link LevelRule#VERSIONS}. */
     final List<RecordTable> secondTables = List.of(deployments, aliases);
 
     /** Those tables, and the ones that later feature levels have added. */
@@ -240,10 +241,10 @@ public final class PlacementState {
 
     /** Returns those of the {@link #laterTables} that digests cover at the level in force. */
     public List<RecordTable> laterTablesInForce() {
-        if (level.isAtLeast(ServerLimits.LEVEL)) {
+        if (level.has(LevelRule.SERVERS)) {
             return laterTables;
         }
-        return level.isAtLeast(2) ? secondTables : List.of();
+        return level.has(LevelRule.VERSIONS) ? secondTables : List.of();
     }
 
     /** Raises the feature level, ignoring a lower value. */
@@ -379,7 +380,9 @@ public final class PlacementState {
      * without.
      */
     public long preferredLabels() {
-        return labels.preferred() != 0 && level.isAtLeast(3) ? labels.preferred() : 0;
+        return labels.preferred() != 0 && level.has(LevelRule.PREFERRED_LABELS)
+                ? labels.preferred()
+                : 0;
     }
 
     /** Returns the labels without which a worker cannot run the function. */
@@ -450,7 +453,7 @@ public final class PlacementState {
                 (bits & labels.preferred()) != 0 && workers.get(worker, WorkerTable.DRAINING) == 0;
         lastLabels = 0;
         return attractingLabels.offer(worker, attracts ? bits : 0, workers.largestMb(worker))
-                && level.isAtLeast(3);
+                && level.has(LevelRule.PREFERRED_LABELS);
     }
 
     /** Returns the memory that the sandbox takes on its worker, including a guest's overhead. */

@@ -1,5 +1,6 @@
 package io.berth.placement.state;
 
+import io.berth.migration.LevelRule;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.snapshot.SandboxesEncoder;
 import io.berth.schemas.snapshot.SharedSandboxesEncoder;
@@ -128,7 +129,7 @@ public final class SandboxTable extends RecordTable {
     public static final IntColumn DEADLINE_PLACE = ROW.index();
 
     static {
-        ROW.sinceLevel(2, new SharedSandboxesEncoder());
+        ROW.sinceLevel(LevelRule.SHARED_SANDBOXES.level(), new SharedSandboxesEncoder());
     }
 
     /** 1 if the sandbox has several slots. */
@@ -138,7 +139,7 @@ public final class SandboxTable extends RecordTable {
     public static final IntColumn RETIRING = ROW.bits("retiring", 1);
 
     static {
-        ROW.sinceLevel(FeatureLevel.OUTAGES, new StandingSandboxesEncoder());
+        ROW.sinceLevel(LevelRule.OUTAGES.level(), new StandingSandboxesEncoder());
     }
 
     /** 1 if the sandbox has one slot, and that slot is standing. */

@@ -4,7 +4,7 @@ import io.berth.schemas.snapshot.ServerEncoder;
 import io.berth.schemas.snapshot.ServerRestsEncoder;
 import io.berth.wire.ServerLimits;
 
-/** The servers of functions (rule 72). Exists from feature level 5. */
+/** The servers of functions (rule 72). */
 public final class ServerTable extends RecordTable {
     private static final RowLayout ROW = new RowLayout(new ServerEncoder());
 

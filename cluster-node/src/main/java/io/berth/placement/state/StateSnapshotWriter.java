@@ -2,6 +2,7 @@ package io.berth.placement.state;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.snapshot.SnapshotSink;
 import io.berth.schemas.snapshot.DeadlinesEncoder;
 import io.berth.schemas.snapshot.FreeRecordsEncoder;
@@ -14,7 +15,6 @@ import io.berth.schemas.snapshot.SharedSlotsEncoder;
 import io.berth.schemas.snapshot.SnapshotEndEncoder;
 import io.berth.schemas.snapshot.SnapshotHeaderEncoder;
 import io.berth.wire.RecordFields;
-import io.berth.wire.ServerLimits;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -69,18 +69,18 @@ public final class StateSnapshotWriter {
         writeDeadlines();
         writePolicy();
         write(state.histograms);
-        if (state.level.isAtLeast(2)) {
+        if (state.level.has(LevelRule.RECORDED_LEVEL)) {
             writeLevel();
             List.of(state.functions, state.workers, state.clients, state.invocations, state.cell)
-                    .forEach(table -> write(table, 2));
+                    .forEach(table -> write(table, LevelRule.RECORDED_LEVEL.level()));
             state.secondTables.forEach(this::write);
             writeShared();
         }
-        for (int level = 3;
+        for (int level = LevelRule.RECORDED_LEVEL.level() + 1;
                 level <= Math.min(state.level.inForce(), FeatureLevel.NEWEST);
                 level++) {
             writeColumnsOf(level);
-            if (level == ServerLimits.LEVEL) {
+            if (level == LevelRule.SERVERS.level()) {
                 write(state.servers);
             }
         }

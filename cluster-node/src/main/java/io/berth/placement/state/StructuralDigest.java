@@ -1,5 +1,7 @@
 package io.berth.placement.state;
 
+import io.berth.migration.LevelRule;
+
 /**
  * The digest of the state (rule 37): settings, policy, labels, cluster record, each table by index
  * with its free list, used request slots by client, and deadlines. Derived data is excluded.
@@ -9,7 +11,7 @@ public final class StructuralDigest {
 
     public static long of(final PlacementState state) {
         final StateDigest digest = new StateDigest();
-        if (state.level.isAtLeast(2)) {
+        if (state.level.has(LevelRule.RECORDED_LEVEL)) {
             digest.add(state.level.inForce());
             state.laterTablesInForce().forEach(table -> table.digest(digest));
         }

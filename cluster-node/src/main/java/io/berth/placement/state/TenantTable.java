@@ -1,5 +1,6 @@
 package io.berth.placement.state;
 
+import io.berth.migration.LevelRule;
 import io.berth.schemas.snapshot.TenantEncoder;
 import io.berth.schemas.snapshot.TenantLabelsEncoder;
 import io.berth.schemas.snapshot.TenantSettingsEncoder;
@@ -99,7 +100,7 @@ public final class TenantTable extends RecordTable {
     public static final TextColumn NAME = ROW.text("name");
 
     static {
-        ROW.sinceLevel(2, null);
+        ROW.sinceLevel(LevelRule.BOOKINGS.level(), null);
         ROW.derived();
     }
 
@@ -131,7 +132,7 @@ public final class TenantTable extends RecordTable {
     public static final LongColumn STOPPING_MB = ROW.word();
 
     static {
-        ROW.sinceLevel(3, new TenantSettingsEncoder());
+        ROW.sinceLevel(LevelRule.FAIR_SHARES.level(), new TenantSettingsEncoder());
     }
 
     /** The limit on {@link #USED_MB} for new starts, or 0 for no quota. */
@@ -162,7 +163,7 @@ public final class TenantTable extends RecordTable {
     static final IntColumn RESTING = ROW.int32();
 
     static {
-        ROW.sinceLevel(MicroVms.LEVEL, new TenantLabelsEncoder());
+        ROW.sinceLevel(LevelRule.MICRO_VMS.level(), new TenantLabelsEncoder());
     }
 
     /** The labels that all its functions require: the bit of {@link MicroVms#LABEL}, or none. */

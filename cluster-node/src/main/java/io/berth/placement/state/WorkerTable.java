@@ -1,12 +1,11 @@
 package io.berth.placement.state;
 
+import io.berth.migration.LevelRule;
 import io.berth.schemas.snapshot.BookingWorkersEncoder;
 import io.berth.schemas.snapshot.ForwardingWorkersEncoder;
 import io.berth.schemas.snapshot.WorkerEncoder;
 import io.berth.schemas.snapshot.WorkerGuestsEncoder;
 import io.berth.schemas.snapshot.WorkerLoadsEncoder;
-import io.berth.wire.MicroVms;
-import io.berth.wire.ServerLimits;
 import java.util.Arrays;
 
 /** The workers, with their sessions, sequence numbers, memory and lists. */
@@ -205,7 +204,7 @@ public final class WorkerTable extends RecordTable {
     public static final TextColumn ENDPOINT = ROW.text("endpoint");
 
     static {
-        ROW.sinceLevel(2, new BookingWorkersEncoder());
+        ROW.sinceLevel(LevelRule.BOOKINGS.level(), new BookingWorkersEncoder());
     }
 
     /** 1 if the worker has sent BookingUse in this registration, and so supports bookings. */
@@ -227,7 +226,7 @@ public final class WorkerTable extends RecordTable {
     public static final IntColumn MORE_SLOTS = ROW.bits("moreSlots", 6);
 
     static {
-        ROW.sinceLevel(3, new WorkerLoadsEncoder());
+        ROW.sinceLevel(LevelRule.CPU_LOAD.level(), new WorkerLoadsEncoder());
     }
 
     /** Millicores not used by other programs, or 0 if the worker has reported no load. */
@@ -255,14 +254,14 @@ public final class WorkerTable extends RecordTable {
     public static final LongColumn CHARGED_DEMAND = ROW.saved("chargedDemand", ROW.longBits(40));
 
     static {
-        ROW.sinceLevel(MicroVms.LEVEL, new WorkerGuestsEncoder());
+        ROW.sinceLevel(LevelRule.MICRO_VMS.level(), new WorkerGuestsEncoder());
     }
 
     /** Memory that each of its sandboxes takes besides the function's; 0 without micro-VMs. */
     public static final IntColumn GUEST_OVERHEAD_MB = ROW.bits("guestOverheadMb", 16);
 
     static {
-        ROW.sinceLevel(ServerLimits.LEVEL, new ForwardingWorkersEncoder());
+        ROW.sinceLevel(LevelRule.SERVERS.level(), new ForwardingWorkersEncoder());
     }
 
     /** 1 if the worker has offered to forward calls to attached servers. */

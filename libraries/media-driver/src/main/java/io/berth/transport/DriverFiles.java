@@ -71,7 +71,7 @@ final class DriverFiles {
         }
     }
 
-    /** Ignores an empty file, which a reader of release 0.3 can leave while its node stops. */
+    /** Ignores an empty file, which a reader can leave while its node stops. */
     static boolean areIn(final Path directory) {
         return directory.resolve(CncFileDescriptor.CNC_FILE).toFile().length() > 0;
     }

@@ -4,6 +4,7 @@ import io.berth.cluster.DemandAdapter;
 import io.berth.cluster.IngressAdapter;
 import io.berth.cluster.NodeUnderTest;
 import io.berth.demand.DemandBoard;
+import io.berth.migration.LevelRule;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
 import io.berth.placement.message.OperatorRequests.InitialiseCell;
@@ -114,7 +115,7 @@ final class Node {
         timestampNs += MS;
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[message.length + 16]);
         buffer.putBytes(8, message);
-        if (versionOf(sessionId) >= FeatureLevel.DEMAND && isDemand(buffer, message.length)) {
+        if (versionOf(sessionId) >= LevelRule.DEMAND.level() && isDemand(buffer, message.length)) {
             machine.nodeMessage(timestampNs, sessionId, DemandDecoder.TEMPLATE_ID);
             final long before = machine.structuralDigest();
             demand.onDemand(sessionId, buffer, 8);

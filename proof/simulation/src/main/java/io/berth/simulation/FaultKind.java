@@ -38,7 +38,7 @@ public enum FaultKind {
     METERS_STOPPED("CPU meters that stop"),
     METERS_WRONG("CPU meters that are absurd, stuck or oscillating"),
     REPORTS_LOST("load reports lost before reaching the Raft log"),
-    OLD_PEERS("clients and workers that read schema version 2");
+    OLD_PEERS("clients and workers that read the previous schema version");
 
     private final String text;
 

@@ -1,6 +1,7 @@
 package io.berth.simulation;
 
 import io.berth.client.protocol.InvokeRequest;
+import io.berth.migration.LevelRule;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.message.ServerRequests.ChangeServer;
 import io.berth.placement.message.VersionMessages.DeployFunction;
@@ -12,7 +13,6 @@ import io.berth.simulation.model.SimulationRandom;
 import io.berth.simulation.workload.FunctionCatalog;
 import io.berth.simulation.workload.Workload;
 import io.berth.wire.CallAttributes;
-import io.berth.wire.ServerLimits;
 import io.berth.wire.StickyKey;
 import io.berth.worker.protocol.ServerOffer;
 import java.util.ArrayList;
@@ -91,7 +91,7 @@ final class RoutingOperator {
             return false;
         }
         final FunctionSettings f = Workload.with(wanted, 0, wanted.scaleUpSize(), wanted.labels());
-        if (world.heart.featureLevel() < ServerLimits.LEVEL) {
+        if (!LevelRule.SERVERS.appliesAt(world.heart.featureLevel())) {
             return true; // A node would not decode the command.
         }
         if (hasServers) {
@@ -141,7 +141,7 @@ final class RoutingOperator {
 
     /** Attaches, resizes, drains or detaches a server, or deploys one of the functions. */
     void actAtRandom(final SimulationRandom act) {
-        if (world.heart.featureLevel() < ServerLimits.LEVEL) {
+        if (!LevelRule.SERVERS.appliesAt(world.heart.featureLevel())) {
             return;
         }
         if (act.perMille(150)) {

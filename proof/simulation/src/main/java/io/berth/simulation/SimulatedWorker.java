@@ -198,7 +198,7 @@ public final class SimulatedWorker extends SimulatedProcess implements WorkerOut
         meter = null;
         if (world.settings.cpus()) {
             final SimulationRandom ofCpus = world.random(name() + " cpus " + life());
-            installCpus(ofCpus, schemaVersion > 2 && ofCpus.perMille(900));
+            installCpus(ofCpus, ofCpus.perMille(900));
         }
     }
 

@@ -122,7 +122,7 @@ public record SimulationHistory(
             return ((Number) value).longValue();
         }
 
-        /** Reads an optional flag, which files of version 0.1 lack. */
+        /** Reads an optional flag, which older files lack. */
         private boolean option(final String name) {
             return map.containsKey(name) && truth(name);
         }

@@ -15,6 +15,7 @@ import io.berth.cluster.PlacementCertifier;
 import io.berth.cluster.QueryAdapter;
 import io.berth.cluster.ServiceEvents;
 import io.berth.demand.DemandBoard;
+import io.berth.migration.LevelRule;
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.view.ClusterDirectory;
@@ -107,8 +108,8 @@ public final class Wire {
     /** Encodes an output as the leader does, and checks that it gets {@code number} (rule 5). */
     public byte[] encode(
             final long sessionId, final long ofTerm, final long number, final Call message) {
-        // The explorer has no Demand reports, so its peers act as those of release 0.3.
-        return encode(sessionId, 3, ofTerm, number, message);
+        // The explorer has no Demand reports, so its peers are told a level without them.
+        return encode(sessionId, LevelRule.DEMAND.level() - 1, ofTerm, number, message);
     }
 
     /** Encodes an output for a peer that announced the given schema version. */
@@ -139,7 +140,7 @@ public final class Wire {
     }
 
     private Call asTold(final Call message, final int version) {
-        // At any higher level, a 0.2 client behaves as the current client does at level 2.
+        // An older client behaves as the current one does at the level of its schema version.
         final String field = message.name().equals("clientWelcome") ? "featureLevel" : "level";
         final Call told =
                 message.has(field) && message.number(field) > version

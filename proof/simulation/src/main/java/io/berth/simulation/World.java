@@ -1,5 +1,6 @@
 package io.berth.simulation;
 
+import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.PeerVersionDecoder;
 import io.berth.simulation.model.SimulationRandom;
 import io.berth.simulation.model.VirtualTime;
@@ -89,22 +90,13 @@ public final class World {
         return SimulationRandom.of(settings.seed(), stream, 0);
     }
 
-    /**
-     * In seeds with CPUs, one peer in five acts as release 0.2 for its first few starts, and a
-     * third of the others act as release 0.3.
-     */
+    /** In seeds with CPUs, one peer in three acts as the oldest release that the nodes serve. */
     int schemaVersion(final SimulatedProcess process) {
-        if (settings.routing() && process instanceof SimulatedWorker) {
-            return PeerVersionDecoder.SCHEMA_VERSION; // An older worker cannot read a tenant ID.
-        }
-        final SimulationRandom release = random(process.name() + " release");
-        final boolean isOld =
-                settings.cpus() && release.below(5) == 0 && process.life() <= release.below(3);
-        if (isOld) {
+        if (settings.cpus() && random(process.name() + " release").below(3) == 0) {
             counts.add(FaultKind.OLD_PEERS);
-            return 2;
+            return FeatureLevel.OLDEST_SERVED;
         }
-        return settings.cpus() && release.below(3) == 0 ? 3 : PeerVersionDecoder.SCHEMA_VERSION;
+        return PeerVersionDecoder.SCHEMA_VERSION;
     }
 
     long nextCallNumber() {

@@ -62,7 +62,7 @@ final class DemandScenarios {
                                     "bursts that alternate between two clients",
                                     one -> one.alternatingBursts(false, false)),
                             Map.entry(
-                                    "bursts that alternate on a worker of release 0.4",
+                                    "bursts that alternate on a worker that takes no successors",
                                     one -> one.alternatingBursts(false, true)),
                             Map.entry(
                                     "brief calls on a host with three workers",
@@ -74,7 +74,7 @@ final class DemandScenarios {
                                     "first calls that take longer than a report",
                                     DemandScenarios::slowSecondCalls),
                             Map.entry(
-                                    "bursts that alternate between two clients of release 0.4",
+                                    "bursts that alternate between two clients that queue no runs",
                                     one -> one.alternatingBursts(true, false)),
                             Map.entry(
                                     "a handover with a long timeout", DemandScenarios::longTimeout),

@@ -40,7 +40,7 @@ final class LoadScenarios {
                                     "short deadlines and a short queue",
                                     LoadScenarios::littlePatience),
                             Map.entry(
-                                    "a client of release 0.2 on one core",
+                                    "a client that holds no calls on one core",
                                     LoadScenarios::oldClient),
                             Map.entry("a worker that loses its CPU", one -> one.moves(false)),
                             Map.entry(
@@ -103,7 +103,7 @@ final class LoadScenarios {
                         cores);
     }
 
-    /** Begins with one core and a client of release 0.3, whose bookings rule 57 governs. */
+    /** Begins with one core and a client without advice, whose bookings rule 57 governs. */
     private void beginWithoutAdvice() {
         begin(true, ROOMY, 1_000);
         scene.rollBack(scene.world.clients.get(0), 3);

@@ -125,7 +125,7 @@ final class LoadScene {
         return world.workers.get(number);
     }
 
-    /** The process begins a new life as a program of release 0.2. */
+    /** The process begins a new life that uses only schema version 2. */
     void rollBack(final SimulatedProcess process) {
         rollBack(process, 2);
     }

@@ -28,7 +28,7 @@ final class PipelineScenarios {
     static final Map<String, Consumer<PipelineScenarios>> ALL = new TreeMap<>();
 
     static {
-        add("a pipeline beside a worker of 0.3", PipelineScenarios::olderWorker);
+        add("a pipeline beside a worker that takes no successors", PipelineScenarios::olderWorker);
         add("a slow run in a pipeline", PipelineScenarios::slowRun);
         add("a timeout in a pipeline", PipelineScenarios::timeout);
         add("cancellations in a pipeline", PipelineScenarios::cancellations);

@@ -385,6 +385,7 @@ class LayersTest {
         final String name = packageOf(className);
         return name.startsWith("io.berth.schemas")
                 || name.equals("io.berth.wire")
+                || name.equals("io.berth.migration")
                 || name.equals("org.agrona")
                 || name.equals("org.agrona.collections")
                 || name.equals("org.agrona.sbe")

@@ -1,11 +1,8 @@
 package io.berth.system;
 
 import static io.berth.system.TestCluster.TENANT;
-import static io.berth.system.TestCluster.oneNode;
 import static io.berth.system.TestCluster.threeNodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.AdminClient;
@@ -14,14 +11,10 @@ import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.InvokeOptions;
 import io.berth.concurrent.Await;
-import io.berth.errors.Failure;
-import io.berth.ops.admin.AdminSession;
 import io.berth.schemas.protocol.BookingMode;
-import io.berth.schemas.protocol.RejectReason;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -68,29 +61,6 @@ class BookingCommandsTest {
             assertTrue(Await.until(LIMIT, () -> admin.status().completed() - before == ran.get()));
             cluster.awaitNothingHeld(LIMIT);
             cluster.assertSound();
-        }
-    }
-
-    @Test
-    void shouldNotWaitForAnswersThatAReleasedClusterNeverGives() throws Exception {
-        try (TestCluster cluster = TestCluster.of(Released.first().runNodes(oneNode()));
-                AdminClient admin = AdminClient.connect(cluster.ingress(), LIMIT);
-                AdminSession session = AdminSession.connect(cluster.local().handle())) {
-            reserve(admin, 3);
-
-            assertNull(admin.describeFunction(TENANT, NAME).bookings());
-            assertEquals(List.of(), admin.listHeldCalls());
-            assertEquals(
-                    RejectReason.UNSUPPORTED_VERSION,
-                    admin.setPerSandbox(TENANT, NAME, 2).reason());
-            assertEquals(RejectReason.UNSUPPORTED_VERSION, admin.setLease(LIMIT).reason());
-            assertEquals(
-                    RejectReason.UNSUPPORTED_VERSION,
-                    admin.setBookings(TENANT, NAME, BookingMode.ON).reason());
-            assertEquals(
-                    "--bookings needs feature level 2: see berth cluster status",
-                    assertThrows(Failure.class, () -> session.checkBookings("--bookings"))
-                            .getMessage());
         }
     }
 

@@ -14,6 +14,7 @@ import io.berth.client.FunctionVersions;
 import io.berth.client.PolicyInfo;
 import io.berth.json.Json;
 import io.berth.ops.local.LocalClusterContext;
+import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.testing.Berth;
 import io.berth.testing.Http;
@@ -53,15 +54,14 @@ class FunctionChangesTest {
                         .frontEnds(1)
                         .nodeProperty("berth.cell.max.functions", Integer.toString(TABLE_SIZE));
         try (TestCluster started =
-                        TestCluster.of(
-                                isReleased
-                                        ? Released.afterFirst().get(0).runNodes(context)
-                                        : context);
+                        TestCluster.of(isReleased ? Released.newest().runNodes(context) : context);
                 AdminClient client = AdminClient.connect(started.ingress(), LIMIT)) {
             cluster = started;
             berth = started.berthByAddress();
             admin = client;
-            assertEquals(isReleased, admin.featureLevel() == 2);
+            assertEquals(
+                    isReleased ? Released.newest().level() : FeatureLevel.NEWEST,
+                    admin.featureLevel());
             send(
                     201,
                     "POST",

@@ -74,6 +74,8 @@ final class RawSession implements AutoCloseable {
                                 .egressListener(
                                         (sessionId, timestamp, buffer, offset, length, frame) ->
                                                 keep(buffer, offset, length)));
+        final DirectBuffer version = SessionCredentials.peerVersion();
+        offer(version, 0, version.capacity());
     }
 
     private CredentialsSupplier recording(final Login login) {

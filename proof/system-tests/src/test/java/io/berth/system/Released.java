@@ -1,6 +1,7 @@
 package io.berth.system;
 
 import io.berth.ops.local.LocalClusterContext;
+import io.berth.placement.state.FeatureLevel;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -70,14 +71,24 @@ record Released(String name, String commit, int level) {
                 .toList();
     }
 
-    /** Returns version 0.1. */
-    static Released first() {
-        return all().get(0);
-    }
-
     /** Returns the releases that have every fixture. */
     static List<Released> afterFirst() {
         return all().stream().skip(1).toList();
+    }
+
+    /** Returns the releases whose programs work beside this version's. */
+    static List<Released> peers() {
+        return all().stream().filter(one -> one.level >= FeatureLevel.OLDEST_SERVED).toList();
+    }
+
+    /** Returns the releases whose programs are refused, and whose stored data still opens. */
+    static List<Released> refused() {
+        return all().stream().filter(one -> one.level < FeatureLevel.OLDEST_SERVED).toList();
+    }
+
+    /** Returns the feature level at which this version serves the release's data. */
+    int servedLevel() {
+        return Math.max(level, FeatureLevel.OLDEST_SERVED);
     }
 
     static Released newest() {
@@ -133,8 +144,11 @@ record Released(String name, String commit, int level) {
     }
 
     void unzip(final String file, final Path directory) throws IOException {
-        try (ZipInputStream zip =
-                new ZipInputStream(Files.newInputStream(folder().resolve(file)))) {
+        unzip(folder().resolve(file), directory);
+    }
+
+    static void unzip(final Path file, final Path directory) throws IOException {
+        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(file))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 final Path target = directory.resolve(entry.getName());
                 Files.createDirectories(target.getParent());
@@ -199,7 +213,7 @@ record Released(String name, String commit, int level) {
         return resource("/released/" + commit);
     }
 
-    private static Path resource(final String name) {
+    static Path resource(final String name) {
         try {
             return Path.of(Objects.requireNonNull(Released.class.getResource(name), name).toURI());
         } catch (final URISyntaxException ex) {

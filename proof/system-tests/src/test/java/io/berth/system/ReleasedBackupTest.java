@@ -10,6 +10,7 @@ import io.berth.ops.cluster.ClusterRestore;
 import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
+import io.berth.registry.restore.KeyCheck;
 import io.berth.schemas.protocol.SandboxKind;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * This version's tools back up a running local cluster of a release and restore it. Version 0.1 has
- * no control service, so the backup has to come from the node's files.
+ * This version restores a release's backup whose snapshot has several segments. Those in {@code
+ * large-backups} were taken by the first test, from nodes of releases that no longer run as peers.
  */
 @Tag("long")
 @Tag("concurrent")
@@ -41,16 +42,10 @@ class ReleasedBackupTest {
     @TempDir private Path backup;
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("io.berth.system.Released#all")
+    @MethodSource("io.berth.system.Released#peers")
     void shouldRestoreASnapshotOfSeveralSegmentsWithThisVersion(final Released release)
             throws IOException {
-        try (LocalCluster cluster =
-                LocalCluster.create(
-                        release.runNodes(new LocalClusterContext())
-                                .nodes(1)
-                                .workers(0)
-                                .nodeProperty("berth.log.term", "1m")
-                                .nodeProperty("berth.archive.segment", "1m"))) {
+        try (LocalCluster cluster = LocalCluster.create(release.runNodes(oneSmallNode()))) {
             new ClusterStarter(cluster, line -> {}).start();
             try (AdminSession cell = AdminSession.connect(cluster.handle(), LIMIT)) {
                 for (int i = 0; i < FUNCTIONS; i++) {
@@ -66,20 +61,39 @@ class ReleasedBackupTest {
                 new ClusterBackup(cluster, line -> {}).take(backup);
                 cell.createFunction(FunctionSettings.defaults("t", "lost"));
             }
-            final List<String> files = List.of(backup.resolve("archive").toFile().list());
-            assertTrue(
-                    files.stream().anyMatch(name -> name.endsWith("-1048576.rec")),
-                    files::toString);
             cluster.stop();
             ReleasedProcess.update(cluster.node(0).directory());
-
-            final ClusterRestore restore = new ClusterRestore(cluster, line -> {});
-            restore.raise(restore.replace(backup), Duration.ZERO);
-
-            try (AdminSession cell = AdminSession.connect(cluster.handle(), LIMIT)) {
-                assertEquals(FUNCTIONS, cell.status().functions());
-            }
-            assertEquals(release.level(), cluster.view(0).featureLevel());
+            assertRestores(release, cluster);
         }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("io.berth.system.Released#refused")
+    void shouldRestoreAStoredSnapshotOfSeveralSegments(final Released release) throws IOException {
+        Released.unzip(Released.resource("/large-backups/" + release.commit() + ".zip"), backup);
+        try (LocalCluster cluster = LocalCluster.create(oneSmallNode())) {
+            assertRestores(release, cluster);
+        }
+    }
+
+    private static LocalClusterContext oneSmallNode() {
+        return new LocalClusterContext()
+                .nodes(1)
+                .workers(0)
+                .nodeProperty("berth.log.term", "1m")
+                .nodeProperty("berth.archive.segment", "1m");
+    }
+
+    private void assertRestores(final Released release, final LocalCluster cluster) {
+        final List<String> files = List.of(backup.resolve("archive").toFile().list());
+        assertTrue(files.stream().anyMatch(name -> name.endsWith("-1048576.rec")), files::toString);
+
+        final ClusterRestore restore = new ClusterRestore(cluster, line -> {});
+        restore.raise(restore.replace(backup, KeyCheck.NONE), Duration.ZERO);
+
+        try (AdminSession cell = AdminSession.connect(cluster.handle(), LIMIT)) {
+            assertEquals(FUNCTIONS, cell.status().functions());
+        }
+        assertEquals(release.servedLevel(), cluster.view(0).featureLevel());
     }
 }

@@ -19,7 +19,6 @@ import io.berth.client.TenantInfo;
 import io.berth.client.protocol.EndReason;
 import io.berth.events.EventClient;
 import io.berth.events.EventState;
-import io.berth.events.Mapping;
 import io.berth.node.disk.ArchiveCatalog;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cluster.ClusterBackup;
@@ -93,9 +92,6 @@ class ReleasedClusterTest {
             assertIsWhole(cluster, release, "third");
             assertEventsAreKept(cluster, release, "before the backup", "after the backup");
             assertCredentialsWork(cluster, release);
-            if (release.hasEventStore() && release.level() < Mapping.FILTER_LEVEL) {
-                assertFilteredMappingIsLeftOut(cluster);
-            }
         }
     }
 
@@ -207,7 +203,7 @@ class ReleasedClusterTest {
     private static void assertIsWhole(
             final LocalCluster cluster, final Released release, final String latestWord)
             throws IOException {
-        assertEquals(release.level(), cluster.view(0).featureLevel());
+        assertEquals(release.servedLevel(), cluster.view(0).featureLevel());
         try (AdminSession operator = AdminSession.connect(cluster.handle())) {
             assertSettingsAreKept(operator);
         }
@@ -236,26 +232,6 @@ class ReleasedClusterTest {
             assertDocumentsAreKept(cluster);
         }
         assertEquals(0, cluster.view(0).internalErrors());
-    }
-
-    private void assertFilteredMappingIsLeftOut(final LocalCluster cluster) throws IOException {
-        final Path project = Files.createDirectory(directory.resolve("project"));
-        Files.writeString(project.resolve("page.py"), "def handler(event, context): pass\n");
-        final Path service =
-                Files.writeString(
-                        project.resolve("serverless.yml"),
-                        """
-                        service: filtered
-                        provider: {name: aws, runtime: python3.11}
-                        functions:
-                          f:
-                            handler: page.handler
-                            events:
-                              - sqs: {arn: "arn:aws:sqs:us-east-1:000000000000:q", filterPatterns: [{body: [a]}]}
-                        """);
-        BERTH.run("deploy --dry-run", service, "--dir", cluster.directory())
-                .exits(0)
-                .has("filters need feature level 4", "it can be deployed");
     }
 
     private static void assertCredentialsWork(final LocalCluster cluster, final Released release)

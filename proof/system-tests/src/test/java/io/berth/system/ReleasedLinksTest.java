@@ -1,11 +1,9 @@
 package io.berth.system;
 
 import static io.berth.system.TestCluster.oneNode;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
-import io.berth.proof.harness.Harness;
 import io.berth.proof.harness.LocalLinks;
 import io.berth.tls.ClusterTls;
 import io.berth.tls.LinkSettings;
@@ -13,14 +11,12 @@ import io.berth.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Released workers and clients use UDP beside current ones that use links. ReleasedPeersTest has
@@ -32,7 +28,7 @@ class ReleasedLinksTest {
     @TempDir private Path directory;
 
     static Stream<Arguments> releasesAndModes() {
-        return Released.afterFirst().stream()
+        return Released.peers().stream()
                 .flatMap(
                         release ->
                                 Stream.of("optional", "required")
@@ -51,19 +47,10 @@ class ReleasedLinksTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"optional", "required"})
-    void shouldServeAWorkerAndAClientOfTheFirstRelease(final String mode) throws Exception {
-        final Released release = Released.first();
-        try (TestCluster fleet =
-                TestCluster.of(release.runWorkers(oneNode()), cluster -> link(cluster, mode))) {
-            fleet.createFunction("echo", Duration.ofSeconds(5));
-            assertTrue(fleet.invoke("echo", Duration.ofMillis(1), Harness.LIMIT).get().isOk());
-            ReleasedPeersTest.callWithReleasedClient(release, fleet, "echo");
-        }
-    }
-
-    /** Worker 0 is of the release. TLS stays optional, because releases before 0.4 have none. */
+    /**
+     * Worker 0 is of the release. It keeps its settings without TLS, which therefore stays
+     * optional.
+     */
     private static void link(final LocalCluster cluster, final String mode) throws IOException {
         final Path released = cluster.worker(0).directory().resolve("worker.properties");
         final byte[] settings = Files.readAllBytes(released);

@@ -1,26 +1,29 @@
 package io.berth.system;
 
 import static io.berth.system.TestCluster.TENANT;
-import static io.berth.system.TestCluster.counterOf;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.client.InvokeOptions;
+import io.berth.client.FunctionSettings;
+import io.berth.cluster.OldPeers;
 import io.berth.ops.admin.AdminSession;
+import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
-import io.berth.ops.local.LocalKeys;
+import io.berth.ops.local.LocalProcess;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.testing.Program;
-import io.berth.wire.CallAttributes;
-import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,7 +37,7 @@ class ReleasedPeersTest {
     @TempDir private Path directory;
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("io.berth.system.Released#afterFirst")
+    @MethodSource("io.berth.system.Released#peers")
     void shouldServeReleasedAndCurrentPeersFromCurrentNodes(final Released release)
             throws Exception {
         assertEveryClientWorksWithEveryWorker(
@@ -42,7 +45,7 @@ class ReleasedPeersTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("io.berth.system.Released#afterFirst")
+    @MethodSource("io.berth.system.Released#peers")
     void shouldServeReleasedAndCurrentPeersFromReleasedNodes(final Released release)
             throws Exception {
         assertEveryClientWorksWithEveryWorker(
@@ -64,71 +67,78 @@ class ReleasedPeersTest {
         }
     }
 
-    /** Version 0.1 lacks most of what the tests above use, and has limits of its own. */
-    @Test
-    void shouldServeAWorkerAndAClientOfTheFirstRelease() throws Exception {
-        final Released release = Released.first();
-        try (TestCluster fleet =
-                TestCluster.of(release.runWorkers(new LocalClusterContext().nodes(1).workers(1)))) {
-            assertEquals(FeatureLevel.NEWEST, fleet.local().view(0).featureLevel());
-            fleet.createFunction("echo", Duration.ofSeconds(5));
-            assertTrue(fleet.invoke("echo", Duration.ofMillis(1), DEADLINE).get().isOk());
-            assertServesWhatItCan(fleet);
-            try (AdminSession operator = fleet.newOperator()) {
-                // As 'berth cluster start' does, without and with --require-keys.
-                new LocalKeys(fleet.local()).setUp(operator, false);
-                callWithReleasedClient(release, fleet, "echo");
-                new LocalKeys(fleet.local()).setUp(operator, true);
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("io.berth.system.Released#refused")
+    void shouldRefuseTheWorkersClientsAndToolsOfAnOlderRelease(final Released release)
+            throws Exception {
+        try (LocalCluster cluster =
+                LocalCluster.create(
+                        release.runWorkers(new LocalClusterContext().nodes(1).workers(1)))) {
+            final LocalProcess node = cluster.node(0);
+            cluster.start(node);
+            cluster.awaitLeader(DEADLINE);
+            try (AdminSession operator = AdminSession.connect(cluster.handle(), DEADLINE);
+                    URLClassLoader released = release.load(node.directory())) {
+                operator.createFunction(FunctionSettings.defaults(TENANT, "echo"));
+
+                cluster.start(cluster.worker(0));
+                assertTrue(cluster.worker(0).awaitExit(DEADLINE));
+                assertHas(messageOfCall(released, cluster.ingress(), "echo"), "NOT_RUN");
+                assertHas(failureOfStatus(released, cluster.ingress()), "UNSUPPORTED_VERSION");
+
+                assertEquals(List.of(), operator.listWorkers());
+                assertEquals(0, operator.status().clients());
             }
-            try (AdminSession found = fleet.newOperator()) {
-                assertTrue(found.listKeys().list().isRequired(), "a new program finds its key");
+            for (final String peer : List.of("worker", "client", "tool")) {
+                assertHas(
+                        Files.readString(node.logFile()),
+                        "refused a "
+                                + peer
+                                + " at 127.0.0.1 that is older than release 0.5: "
+                                + OldPeers.UPGRADE_STEP);
             }
         }
     }
 
-    private static void assertServesWhatItCan(final TestCluster fleet) throws IOException {
-        final String function = TENANT + "/echo";
-        final InvokeOptions logged =
-                InvokeOptions.defaults().withAttributes(CallAttributes.NONE.withLogTail(true));
-        final byte[] streamed = fleet.client().stream(function, new byte[0], logged).readAllBytes();
-        assertEquals("done", new String(streamed, StandardCharsets.UTF_8));
-        final String end = fleet.client().invoke(function, new byte[65_537]).join().message();
-        assertTrue(end.matches("NOT_RUN.PAYLOAD_TOO_LARGE.*upgrade the worker at .*"), end);
-        fleet.awaitNothingHeld(DEADLINE);
-        assertEquals(0, counterOf(fleet.local().worker(0), "berth-worker-malformed"));
+    private static String failureOfStatus(final ClassLoader released, final String ingress)
+            throws Exception {
+        final Class<?> type = released.loadClass("io.berth.client.AdminClient");
+        try (AutoCloseable tool =
+                (AutoCloseable)
+                        type.getMethod("connect", String.class, Duration.class)
+                                .invoke(null, ingress, DEADLINE)) {
+            return assertThrows(
+                            InvocationTargetException.class,
+                            () -> type.getMethod("status").invoke(tool))
+                    .getCause()
+                    .getMessage();
+        }
     }
 
     /** One call of a synthetic function by the released client, in this process. */
     static void callWithReleasedClient(
             final Released release, final TestCluster fleet, final String function)
             throws Exception {
-        assertEquals("RAN(NONE)", askReleasedClient(release, fleet, function, "1000", "message"));
+        try (URLClassLoader released = release.load(fleet.local().node(0).directory())) {
+            assertEquals("RAN(NONE)", messageOfCall(released, fleet.local().ingress(), function));
+        }
     }
 
-    /** What this method of the result says, of one call by the released client. */
-    static Object askReleasedClient(
-            final Released release,
-            final TestCluster fleet,
-            final String function,
-            final String payload,
-            final String method)
+    private static String messageOfCall(
+            final ClassLoader released, final String ingress, final String function)
             throws Exception {
-        try (URLClassLoader released = release.load(fleet.local().node(0).directory())) {
-            final Class<?> type = released.loadClass("io.berth.client.BerthClient");
-            try (AutoCloseable client =
-                    (AutoCloseable)
-                            type.getMethod("connect", String.class)
-                                    .invoke(null, fleet.local().ingress())) {
-                final Future<?> call =
-                        (Future<?>)
-                                type.getMethod("invoke", String.class, byte[].class)
-                                        .invoke(
-                                                client,
-                                                TENANT + "/" + function,
-                                                payload.getBytes(StandardCharsets.US_ASCII));
-                final Object result = call.get(DEADLINE.toSeconds(), TimeUnit.SECONDS);
-                return result.getClass().getMethod(method).invoke(result);
-            }
+        final Class<?> type = released.loadClass("io.berth.client.BerthClient");
+        try (AutoCloseable client =
+                (AutoCloseable) type.getMethod("connect", String.class).invoke(null, ingress)) {
+            final Future<?> call =
+                    (Future<?>)
+                            type.getMethod("invoke", String.class, byte[].class)
+                                    .invoke(
+                                            client,
+                                            TENANT + "/" + function,
+                                            "1000".getBytes(StandardCharsets.US_ASCII));
+            final Object result = call.get(DEADLINE.toSeconds(), TimeUnit.SECONDS);
+            return (String) result.getClass().getMethod("message").invoke(result);
         }
     }
 }

@@ -22,10 +22,14 @@ public final class ReleasedProcess {
      */
     public static void main(final String... args) throws Exception {
         final Path properties = Path.of(args[0]);
+        final Path other = properties.resolveSibling(COMMIT);
         final ClassLoader loader =
                 Files.exists(properties.resolveSibling(UPDATED))
                         ? ReleasedProcess.class.getClassLoader()
-                        : Released.ofCommit(System.getProperty(COMMIT))
+                        : Released.ofCommit(
+                                        Files.exists(other)
+                                                ? Files.readString(other)
+                                                : System.getProperty(COMMIT))
                                 .load(properties.getParent());
         final String main =
                 switch (properties.getFileName().toString()) {
@@ -47,6 +51,11 @@ public final class ReleasedProcess {
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }
+    }
+
+    /** Has the process in this directory run another release from its next start. */
+    static void switchTo(final Released release, final Path directory) throws IOException {
+        Files.writeString(directory.resolve(COMMIT), release.commit());
     }
 
     /** Has the process in this directory run the release again from its next start. */

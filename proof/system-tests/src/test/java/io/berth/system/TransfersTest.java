@@ -186,10 +186,6 @@ class TransfersTest {
                         .join()
                         .attributes()
                         .errorType());
-        assertEquals(
-                "result of 65537 bytes is above the limit of 65536",
-                ReleasedPeersTest.askReleasedClient(
-                        Released.first(), cluster, "writer", INLINE + 1 + " end", "text"));
     }
 
     @Test

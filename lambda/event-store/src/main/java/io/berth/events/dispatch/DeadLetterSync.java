@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * whenever an event may fail. Runs on the leader's thread.
  *
  * <p>A program may also set a queue that no manifest names. A second row therefore marks a copy,
- * which goes when the manifest loses its queue. Release 0.3 takes that row for another function's.
+ * which goes when the manifest loses its queue.
  */
 public final class DeadLetterSync {
     private static final long FRESH_MS = 1_000;

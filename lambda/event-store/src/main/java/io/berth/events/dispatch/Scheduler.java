@@ -6,7 +6,6 @@ import io.berth.events.ScheduleInfo;
 import io.berth.events.state.Command;
 import io.berth.events.state.EventView;
 import io.berth.events.timetable.Timetable;
-import java.io.IOException;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -14,7 +13,6 @@ import java.util.function.Consumer;
 /** Fires the schedules that are due, in one pass each second. */
 public final class Scheduler {
     private static final long PASS_MS = 1_000;
-    private static final int FULL_STEPS_LEVEL = 4;
 
     /** Missed times are counted up to this number for each outage. */
     private static final int MAX_MISSED = 1_000;
@@ -54,12 +52,12 @@ public final class Scheduler {
      *     schedule changes its kind.
      */
     public static Command put(final Schedule schedule, final ScheduleInfo old, final long wallMs) {
-        // This also stops older clients and the Scheduler's API, which know only schedules that
+        // This also stops the Scheduler's API, which knows only schedules that
         // invoke.
         if (old != null && old.schedule().provisions() != schedule.provisions()) {
             throw new IllegalArgumentException(
                     old.schedule().provisions()
-                            ? "the schedule sets provisioned concurrency: change it with 'berth schedules update' of release 0.5 or newer"
+                            ? "the schedule sets provisioned concurrency: change it with 'berth schedules update'"
                             : "the schedule invokes its function: create another one to set provisioned concurrency");
         }
         final long createdAtMs = old == null ? wallMs : old.createdAtMs();
@@ -71,17 +69,6 @@ public final class Scheduler {
                 old == null,
                 createdAtMs,
                 times.after(times.isOneTime() ? 0 : fromMs - 1));
-    }
-
-    /** Throws {@link IllegalArgumentException} if an older member could not fire the schedule. */
-    public static void requireSupported(final String expression, final LevelSource level)
-            throws IOException {
-        if (Timetable.hasFullStep(expression) && level.get() < FULL_STEPS_LEVEL) {
-            throw new IllegalArgumentException(
-                    "A step of 60 minutes or 24 hours needs feature level "
-                            + FULL_STEPS_LEVEL
-                            + ". Give only the first value, such as 0 for 0/60.");
-        }
     }
 
     /**
@@ -164,10 +151,5 @@ public final class Scheduler {
             }
         }
         return times.after(low);
-    }
-
-    /** Finds the feature level, which may have to wait for other members. */
-    public interface LevelSource {
-        int get() throws IOException;
     }
 }

@@ -26,7 +26,7 @@ final class BrokerLogins {
     }
 
     /** Returns the form to store, or refuses a login that it cannot encrypt. */
-    Broker seal(final Broker broker, final int level) {
+    Broker seal(final Broker broker) {
         if (broker.hasSealedLogin()) {
             throw new IllegalArgumentException(
                     "a broker has no setting named '" + Broker.SEALED + "'");
@@ -34,10 +34,7 @@ final class BrokerLogins {
         if (broker.secrets().isEmpty()) {
             return broker;
         }
-        if (level < Broker.SEALED_LEVEL) {
-            throw new IllegalArgumentException(
-                    "a login can be encrypted only from feature level 4: upgrade all members of the event store, and try again");
-        }
+
         try {
             return broker.withSecrets(
                     Map.of(

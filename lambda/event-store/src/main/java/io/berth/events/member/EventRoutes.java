@@ -71,14 +71,7 @@ final class EventRoutes {
         for (final NewEvent event : events) {
             admissions.computeIfAbsent(Callee.of(event), callee -> admit(request, callee));
         }
-        final boolean keepsTenantIds =
-                admissions.keySet().stream().noneMatch(Callee::hasTenantId)
-                        || routes.level() >= NewEvent.TENANT_ID_LEVEL;
-        admissions.replaceAll(
-                (callee, admission) ->
-                        admission == Outcome.OK && callee.hasTenantId && !keepsTenantIds
-                                ? Outcome.LEVEL_TOO_LOW
-                                : admission);
+
         final boolean hasSpace =
                 DiskSpace.free(member.configuration().nodeDir()) >= member.neededBytes();
         return routes.changeEach(
@@ -104,13 +97,7 @@ final class EventRoutes {
         if (!routes.mayExist(target)) {
             return Outcome.NOT_FOUND;
         }
-        if (routes.mayTake(target, callee.hasTenantId)) {
-            return Outcome.OK;
-        }
-        // A client of release 0.4 could not read the outcomes of the whole batch.
-        return request.parameter(Operation.CLIENT_LEVEL).isEmpty()
-                ? Outcome.NOT_FOUND
-                : Outcome.TENANT_ID;
+        return routes.mayTake(target, callee.hasTenantId) ? Outcome.OK : Outcome.TENANT_ID;
     }
 
     /**

@@ -26,7 +26,7 @@ final class FunctionDocuments {
         this.code = code;
     }
 
-    /** Completes with null if no leader responds in time, or if it runs release 0.3. */
+    /** Completes with null if no leader responds in time. */
     CompletableFuture<String> deadLetterQueue(final Target function) {
         return read(function, this::readQueue, null);
     }

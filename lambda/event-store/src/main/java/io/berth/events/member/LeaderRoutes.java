@@ -1,6 +1,5 @@
 package io.berth.events.member;
 
-import io.berth.concurrent.BackgroundThread;
 import io.berth.control.ControlException;
 import io.berth.control.ControlRequest;
 import io.berth.events.Outcome;
@@ -8,16 +7,13 @@ import io.berth.events.Page;
 import io.berth.events.Target;
 import io.berth.events.sources.QueueSender;
 import io.berth.events.state.Command;
-import io.berth.events.state.StoredFormat;
 import io.berth.events.wire.Cbor;
 import io.berth.events.wire.Operation;
 import io.berth.node.control.ControlServer;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Adds routes that only the leader serves. Requests and responses are CBOR. */
@@ -25,13 +21,9 @@ final class LeaderRoutes {
     /** Bounds the memory of the requests that are being read or wait for the disks. */
     private static final int MAX_OPEN = 64;
 
-    private static final long LEVEL_WAIT_MS = 1_000;
-
     private final ControlServer control;
     private final StoreService service;
     private final Semaphore open = new Semaphore(MAX_OPEN);
-    private final Executor levelThread = BackgroundThread.onDemand("berth-events-level-query");
-    private CompletableFuture<Integer> levelQuery = CompletableFuture.completedFuture(0);
 
     /** Returns the response. An {@link IllegalArgumentException} reports an invalid request. */
     interface Handler {
@@ -109,32 +101,6 @@ final class LeaderRoutes {
             throw new IllegalArgumentException(Target.needsTenantId(function.function()));
         }
         return mayExist;
-    }
-
-    /**
-     * Returns the feature level of further changes. It briefly tries to raise it, because a new
-     * store starts at the first level.
-     */
-    int level() throws IOException {
-        final int current = look(leader -> leader.view.header().level());
-        if (current == StoredFormat.NEWEST_LEVEL) {
-            return current;
-        }
-        final int possible =
-                possibleLevel(current)
-                        .copy()
-                        .completeOnTimeout(current, LEVEL_WAIT_MS, TimeUnit.MILLISECONDS)
-                        .join();
-        return look(leader -> leader.raiseLevel(possible));
-    }
-
-    private synchronized CompletableFuture<Integer> possibleLevel(final int current) {
-        if (levelQuery.isDone()) {
-            levelQuery =
-                    CompletableFuture.supplyAsync(
-                            () -> service.outside().levels().possible(current), levelThread);
-        }
-        return levelQuery;
     }
 
     BrokerLogins logins() {

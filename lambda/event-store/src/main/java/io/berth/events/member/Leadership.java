@@ -22,6 +22,7 @@ import io.berth.events.state.EventView;
 import io.berth.events.state.LogEntry;
 import io.berth.events.state.RunResult;
 import io.berth.events.state.TenantRow;
+import io.berth.placement.state.FeatureLevel;
 import io.berth.transport.WaitingIdleStrategy;
 import java.io.IOException;
 import java.util.HashSet;
@@ -97,7 +98,12 @@ final class Leadership implements AutoCloseable {
                         outside.log);
         startMs = view.header().nowMs();
         outside.clock.wallMs(); // starts the comparison with the other members
-        log = new OwnLog(aeron, this::nowMs, view.header().level());
+        // Every member supports this level, so the first entry raises a lower one.
+        log =
+                new OwnLog(
+                        aeron,
+                        this::nowMs,
+                        Math.max(view.header().level(), FeatureLevel.OLDEST_SERVED));
         log.append(new Command.TakeOver(restoredAt), outcome -> begin());
     }
 
@@ -128,12 +134,6 @@ final class Leadership implements AutoCloseable {
         return outside.documents
                 .deadLetterQueue(function)
                 .thenApplyAsync(arn -> isClosed ? null : arn, outside.service);
-    }
-
-    /** Raises the feature level if it is lower, and returns the level of further entries. */
-    int raiseLevel(final int possible) {
-        log.raiseLevel(possible);
-        return log.level();
     }
 
     AgreedClock clock() {
@@ -260,12 +260,7 @@ final class Leadership implements AutoCloseable {
                 final byte[] payload,
                 final Consumer<RunResult> ended) {
             if (payload == null) {
-                outside.service.execute(
-                        () ->
-                                onResult(
-                                        event,
-                                        RunResult.ofLostPayload(view.header().level()),
-                                        ended));
+                outside.service.execute(() -> onResult(event, RunResult.ofLostPayload(), ended));
                 return;
             }
             // Only the wall clock covers an outage, and only the store's time is safe from a clock

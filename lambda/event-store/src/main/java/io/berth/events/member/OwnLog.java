@@ -95,10 +95,6 @@ final class OwnLog implements EventLog, AutoCloseable {
         }
     }
 
-    int level() {
-        return level;
-    }
-
     private static int urgencyOf(final Command command) {
         return command instanceof Command.Begin || command instanceof Command.End ? 0 : 1;
     }

@@ -171,10 +171,7 @@ final class SettingRoutes {
                                     .getMessage()
                             : Target.needsTenantId(schedule.target().function()));
         }
-        Scheduler.requireSupported(schedule.expression(), routes::level);
-        if (schedule.provisions()) {
-            schedule.checkLevel(routes.level());
-        }
+
         if (!routes.look(leader -> leader.clock().isKnown())) {
             throw new ControlException(
                     ControlException.BUSY,

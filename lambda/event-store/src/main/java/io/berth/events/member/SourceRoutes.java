@@ -11,6 +11,7 @@ import io.berth.events.Outcome;
 import io.berth.events.sources.PollerSupervisor;
 import io.berth.events.state.Command;
 import io.berth.events.wire.Operation;
+import io.berth.placement.state.FeatureLevel;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,7 @@ final class SourceRoutes {
                     if (!broker.secrets().isEmpty()) {
                         request.requirePrivate();
                     }
-                    final Broker stored = routes.logins().seal(broker, routes.level());
+                    final Broker stored = routes.logins().seal(broker);
                     return routes.change(List.of(new Command.PutBroker(stored)));
                 });
         routes.add(Operation.RESEAL_BROKERS, this::reseal);
@@ -72,7 +73,7 @@ final class SourceRoutes {
                 Operation.LEVEL,
                 request -> {
                     ownTenant(request);
-                    return routes.level();
+                    return routes.look(leader -> leader.view.header().level());
                 });
         routes.add(Operation.CREATE_MAPPING, this::create);
         routes.add(Operation.UPDATE_MAPPING, this::update);
@@ -97,7 +98,7 @@ final class SourceRoutes {
                 unreadable.add(stored.name());
                 continue;
             }
-            final Command put = new Command.PutBroker(routes.logins().seal(open, routes.level()));
+            final Command put = new Command.PutBroker(routes.logins().seal(open));
             routes.changeEach(
                     leader ->
                             leader.view.brokers().contains(stored)
@@ -128,7 +129,7 @@ final class SourceRoutes {
         final Mapping mapping = body(request, Mapping.class);
         final Mapping.Source source = mapping.source();
         request.requireOwner(mapping.target().tenant());
-        mapping.checkFilters(routes.level());
+        mapping.checkFilters(FeatureLevel.OLDEST_SERVED);
         if (!routes.mayBeCalled(mapping.target())) {
             return List.of(Outcome.NOT_FOUND);
         }
@@ -152,7 +153,7 @@ final class SourceRoutes {
     private List<Outcome> update(final ControlRequest request) throws IOException {
         final Mapping mapping = body(request, Mapping.class);
         request.requireOwner(mapping.target().tenant());
-        mapping.checkFilters(routes.level());
+        mapping.checkFilters(FeatureLevel.OLDEST_SERVED);
         final Mapping old =
                 routes.look(leader -> leader.view.mapping(mapping.target().tenant(), mapping.id()));
         // The mapping of a deleted function can still be disabled.
@@ -163,7 +164,7 @@ final class SourceRoutes {
         if (!isValid) {
             return List.of(Outcome.NOT_FOUND);
         }
-        // A client of release 0.3 must not remove the filters that it cannot see.
+        // An update that states no filters keeps the stored ones.
         final Mapping merged =
                 mapping.level() < old.level() ? mapping.withFilters(old.filters()) : mapping;
         return routes.change(List.of(new Command.PutMapping(merged, false)));

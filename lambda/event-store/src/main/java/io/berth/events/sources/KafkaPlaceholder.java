@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 
 /**
  * Recognises a failed event that has only the position of a Kafka record, which was too large to
- * keep. It must not be replayed, because a record without a value means a deletion. Release 0.3
- * also stored such events, so only the payload identifies them.
+ * keep. It must not be replayed, because a record without a value means a deletion. Stored events
+ * have no mark for this, so only the payload identifies them.
  */
 public final class KafkaPlaceholder {
     /** No placeholder is larger, even with the longest address and topic. */

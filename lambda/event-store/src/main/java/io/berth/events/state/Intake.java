@@ -5,11 +5,11 @@ import io.berth.events.NewEvent;
 import io.berth.events.Outcome;
 import io.berth.events.RetryPolicy;
 import io.berth.events.Target;
+import io.berth.events.migration.StoreRule;
 import java.util.UUID;
 
 /** Creates events: those that callers submit, and those of schedules and destinations. */
 final class Intake {
-    private static final int ESCAPED_BYTES_LEVEL = 4;
 
     private final Rows rows;
     private final EventTable events;
@@ -121,7 +121,7 @@ final class Intake {
                 rows.checksum(payload),
                 depth,
                 rows.wallMs,
-                rows.level >= ESCAPED_BYTES_LEVEL ? escapedBytes : 0,
+                StoreRule.ESCAPED_BYTES.appliesAt(rows.level) ? escapedBytes : 0,
                 tenantId);
     }
 

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.events.EventState;
 import io.berth.events.InvokeConfig;
-import io.berth.events.Mapping;
 import io.berth.events.Outcome;
 import io.berth.events.QueueArn;
 import io.berth.events.Target;
+import io.berth.events.migration.StoreRule;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +17,6 @@ import java.util.UUID;
 final class Lifecycle {
     private static final String SUCCESS = "Success";
     private static final String TOO_OLD = "EventAgeExceeded";
-    private static final int EMPTY_REQUEST_LEVEL = 4;
 
     /** What a record or dead letter counts besides its request and response. */
     private static final int ENVELOPE_BYTES = 512;
@@ -207,7 +206,9 @@ final class Lifecycle {
      */
     private byte[] requestOf(final Event ended) {
         final byte[] payload = events.payload(ended.number());
-        return payload != null && payload.length == 0 && rows.level >= EMPTY_REQUEST_LEVEL
+        return payload != null
+                        && payload.length == 0
+                        && StoreRule.EMPTY_REQUEST.appliesAt(rows.level)
                 ? "{}".getBytes(UTF_8)
                 : payload;
     }
@@ -271,6 +272,6 @@ final class Lifecycle {
 
     /** Returns the trace ID by which a mapping can detect a loop through the queue. */
     private String traceForQueue(final Event ended) {
-        return rows.level >= Mapping.FILTER_LEVEL ? ended.origin().traceId() : "";
+        return StoreRule.TRACED_DEAD_LETTERS.appliesAt(rows.level) ? ended.origin().traceId() : "";
     }
 }

@@ -22,7 +22,7 @@ public record RunResult(Kind kind, String version, byte[] body) {
         NO_CONCURRENCY,
         NO_FUNCTION,
         TOO_LARGE,
-        /** The payload was lost to damage on disk. Since level 4. */
+        /** The payload was lost to damage on disk. */
         DAMAGED;
 
         public boolean isRun() {
@@ -42,9 +42,9 @@ public record RunResult(Kind kind, String version, byte[] body) {
         return new RunResult(kind, "", reason.getBytes(UTF_8));
     }
 
-    /** Returns the result for an event that has lost its payload, in a form that the level has. */
-    public static RunResult ofLostPayload(final int level) {
-        return of(level > StoredFormat.FIRST_LEVEL ? Kind.DAMAGED : Kind.UNKNOWN, LOST_PAYLOAD);
+    /** Returns the result for an event that has lost its payload. */
+    public static RunResult ofLostPayload() {
+        return of(Kind.DAMAGED, LOST_PAYLOAD);
     }
 
     /** Returns the result with only as much of its body as the event's row keeps. */

@@ -24,7 +24,7 @@ import java.util.function.Function;
  * the same bytes, because members compare digests of their rows. Thread-safe.
  */
 public final class StoredFormat {
-    /** The feature level of release 0.3, which was the first with an event store. */
+    /** The level of a store before its first entry. */
     public static final int FIRST_LEVEL = 3;
 
     /** The highest level that this version supports, which is also that of its nodes. */

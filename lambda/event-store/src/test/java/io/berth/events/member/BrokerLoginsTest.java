@@ -33,15 +33,14 @@ class BrokerLoginsTest {
         final MasterKeyFile key = new MasterKeyFile(directory.resolve(MasterKeyFile.NAME));
         final BrokerLogins logins = new BrokerLogins(key, log::add);
         final Broker withoutLogin = PLAIN.withSecrets(Map.of());
-        assertEquals(withoutLogin, logins.seal(withoutLogin, 3));
-        assertRefused(logins, 4, "'berth node master-key'");
+        assertEquals(withoutLogin, logins.seal(withoutLogin));
+        assertRefused(logins, "'berth node master-key'");
         key.create(MasterKey.generate());
-        assertRefused(logins, 3, "feature level 4");
 
-        final Broker sealed = logins.seal(PLAIN, 4);
+        final Broker sealed = logins.seal(PLAIN);
         assertEquals(Set.of(Broker.SEALED), sealed.secrets().keySet());
         assertEquals(PLAIN, logins.open(sealed));
-        assertThrows(IllegalArgumentException.class, () -> logins.seal(sealed, 3));
+        assertThrows(IllegalArgumentException.class, () -> logins.seal(sealed));
 
         assertEquals(PLAIN, logins.open(logins.open(PLAIN)));
         assertEquals(
@@ -50,11 +49,9 @@ class BrokerLoginsTest {
                 log);
     }
 
-    private static void assertRefused(
-            final BrokerLogins logins, final int level, final String advice) {
+    private static void assertRefused(final BrokerLogins logins, final String advice) {
         final String message =
-                assertThrows(IllegalArgumentException.class, () -> logins.seal(PLAIN, level))
-                        .getMessage();
+                assertThrows(IllegalArgumentException.class, () -> logins.seal(PLAIN)).getMessage();
         assertTrue(message.contains(advice), message);
     }
 }

@@ -44,7 +44,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ReclaimerTest {
@@ -290,16 +289,16 @@ class ReclaimerTest {
         assertTrue(message.attributes().get("ErrorMessage").contains("damaged"), message::toString);
     }
 
-    @ParameterizedTest
-    @CsvSource({"3, WAITING, ''", "4, FAILED, PayloadDamaged"})
-    void shouldUseTheConditionForDamageOnlyFromItsLevel(
-            final int level, final EventState state, final String condition) throws IOException {
+    @Test
+    void shouldFailAnEventWhosePayloadIsLostAtOnce() throws IOException {
         accept(1, 100);
         apply(new Command.Begin(1, 1));
-        apply(new Command.End(1, 1, 1, RunResult.ofLostPayload(level)));
+        apply(new Command.End(1, 1, 1, RunResult.ofLostPayload()));
 
         final Event event = row(events.get(0));
-        assertEquals(List.of(state, condition), List.of(event.state(), event.condition()));
+        assertEquals(
+                List.of(EventState.FAILED, "PayloadDamaged"),
+                List.of(event.state(), event.condition()));
     }
 
     @Test

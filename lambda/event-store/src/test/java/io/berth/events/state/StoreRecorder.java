@@ -139,7 +139,7 @@ final class StoreRecorder {
 
     private RunResult.Kind kindOfResult() {
         final RunResult.Kind kind = pick(RunResult.Kind.values());
-        return kind == RunResult.Kind.DAMAGED ? RunResult.ofLostPayload(level).kind() : kind;
+        return kind == RunResult.Kind.DAMAGED ? RunResult.ofLostPayload().kind() : kind;
     }
 
     private Command ofEvents(final Target target) {

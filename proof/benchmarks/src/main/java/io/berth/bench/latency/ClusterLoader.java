@@ -28,7 +28,11 @@ public final class ClusterLoader {
         final List<BalancerLink> sessions = new ArrayList<>();
         try {
             for (int i = 0; i <= workerCount; i++) {
-                sessions.add(new ClusterSession(transport.aeron(), ingress, host));
+                final ClusterSession session = new ClusterSession(transport.aeron(), ingress, host);
+                sessions.add(session);
+                if (!kind.equals(ECHO)) {
+                    session.announceVersion();
+                }
             }
         } catch (final RuntimeException ex) {
             CloseHelper.quietCloseAll(sessions);

@@ -5,6 +5,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
+import io.berth.wire.SessionCredentials;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentInvoker;
@@ -55,6 +56,19 @@ public final class ClusterSession implements BalancerLink {
             return true;
         }
         return false;
+    }
+
+    /** Sends PeerVersion, without which Berth's nodes refuse the session's messages. */
+    void announceVersion() {
+        final DirectBuffer version = SessionCredentials.peerVersion();
+        final long deadlineNs = System.nanoTime() + CONNECT_NS;
+        while (!offer(version, 0, version.capacity())) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new IllegalStateException("the cluster takes no message");
+            }
+            conductor.invoke();
+            Thread.yield();
+        }
     }
 
     @Override

@@ -20,6 +20,7 @@ import io.berth.schemas.protocol.ResolveFunctionEncoder;
 import io.berth.schemas.protocol.WaitingDecoder;
 import io.berth.transport.DriverDirectory;
 import io.berth.transport.DriverSetup;
+import io.berth.wire.SessionCredentials;
 import io.berth.wire.StructureCheck;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -111,6 +112,8 @@ final class DeafClient implements AutoCloseable {
 
     /** Sends Hello and resolves the function's ID, as any client does. */
     void introduce(final String tenant, final String function) {
+        final DirectBuffer version = SessionCredentials.peerVersion();
+        awaitSent(() -> session.offer(version, 0, version.capacity()) > 0, "PeerVersion");
         final ClientHelloEncoder hello =
                 new ClientHelloEncoder()
                         .wrapAndApplyHeader(buffer, 0, sent)

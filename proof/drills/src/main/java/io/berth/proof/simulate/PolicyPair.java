@@ -1,5 +1,6 @@
 package io.berth.proof.simulate;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.SimulatedPolicies;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.PolicySettings;
@@ -33,7 +34,7 @@ public record PolicyPair(
 
     int featureLevel() {
         if (placement == PolicyChoice.PER_CALL) {
-            return FeatureLevel.DEMAND - 1;
+            return LevelRule.DEMAND.level() - 1;
         }
         return placement == PolicyChoice.PREVIOUS ? LEVEL_WITHOUT_LOAD : FeatureLevel.NEWEST;
     }

@@ -3,6 +3,7 @@ package io.berth.proof.simulate;
 import static io.berth.proof.simulate.DaySettings.DAY_NS;
 import static io.berth.proof.simulate.SimulatedBalancer.OPERATOR;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.OutagePolicy;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.message.OperatorRequests.CreateFunction;
@@ -11,7 +12,6 @@ import io.berth.placement.message.OperatorRequests.SetBookings;
 import io.berth.placement.message.OperatorRequests.SetOutage;
 import io.berth.placement.message.OperatorRequests.SetPolicy;
 import io.berth.placement.state.ClusterSettings;
-import io.berth.placement.state.FeatureLevel;
 import io.berth.proof.trace.Trace;
 import io.berth.proof.trace.TraceFunction;
 import io.berth.schemas.protocol.BookingMode;
@@ -52,7 +52,7 @@ final class SimulatedCluster implements CallTarget {
         balancer.command(new InitialiseCell(OPERATOR, 0, cellSettings()));
         balancer.command(new SetPolicy(OPERATOR, 0, policies.settings()));
         if (settings.callers().standingBookings()
-                && policies.featureLevel() >= FeatureLevel.OUTAGES) {
+                && LevelRule.OUTAGES.appliesAt(policies.featureLevel())) {
             balancer.command(new SetOutage(OPERATOR, 0, OutagePolicy.DEFAULT_NS));
         }
         final Map<String, Integer> tenants = new HashMap<>();

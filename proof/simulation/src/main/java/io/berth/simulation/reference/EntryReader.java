@@ -21,7 +21,6 @@ import io.berth.simulation.reference.NaiveRecords.RequestState;
 import io.berth.simulation.reference.NaiveRecords.Tenant;
 import io.berth.simulation.reference.NaiveRecords.Worker;
 import io.berth.wire.InvokeFlags;
-import io.berth.wire.MicroVms;
 import java.util.List;
 
 /** Applies Raft log entries to the reference model, after validating their senders. */
@@ -219,7 +218,7 @@ final class EntryReader {
     }
 
     private String setIsolation(final Call command) {
-        if (cell.level < MicroVms.LEVEL) {
+        if (cell.level < 4) {
             return "UNSUPPORTED_VERSION";
         }
         cell.isolate(cell.tenant(command.argument("tenant")), command.argument("requiresMicroVms"));

@@ -111,13 +111,13 @@ final class CpuWaitMutants {
                             "condition 6",
                             judged("a held function beside idle CPUs")),
                     ofHeart(
-                            "holds the requests of a client of release 0.2",
+                            "holds the requests of a client that holds no calls",
                             "57.7",
                             "CpuGate",
                             "return (flags & InvokeFlags.MAY_BOOK) == 0",
                             "return true",
                             "condition 7",
-                            judged("a client of release 0.2 on one core")),
+                            judged("a client that holds no calls on one core")),
                     ofHeart(
                             "never tries a held function again",
                             "57",
@@ -157,7 +157,7 @@ final class CpuWaitMutants {
                             "sets holdsCalls below level 3",
                             "57",
                             "ClientSession",
-                            "return featureLevel >= LOAD_LEVEL;",
+                            "return LevelRule.HELD_CALLS.appliesAt(featureLevel);",
                             "return true;",
                             "INVALID_ARGUMENT",
                             judged("a level that is raised")));

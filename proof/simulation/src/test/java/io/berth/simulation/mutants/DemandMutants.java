@@ -25,7 +25,7 @@ final class DemandMutants {
                             "entry.clients.size() > 1",
                             "false",
                             "a backlog starts",
-                            judged("bursts that alternate between two clients of release 0.4")),
+                            judged("bursts that alternate between two clients that queue no runs")),
                     ofHeart(
                             "sizes only functions with bookings",
                             "62",

@@ -116,13 +116,13 @@ final class PipelineMutants {
                             "hits another call",
                             judged("cancellations in a pipeline")),
                     ofClient(
-                            "pipelines runs to a worker of 0.3",
+                            "pipelines runs to a worker that takes no successors",
                             "65",
                             "Pipelines",
-                            ">= WORKER_VERSION",
-                            ">= 0",
+                            "< QUEUES_VERSION",
+                            "< 0",
                             "reads only up to",
-                            judged("a pipeline beside a worker of 0.3")),
+                            judged("a pipeline beside a worker that takes no successors")),
                     ofClient(
                             "gives up the successor of a refused run",
                             "65",

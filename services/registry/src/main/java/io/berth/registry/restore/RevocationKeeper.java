@@ -1,7 +1,6 @@
 package io.berth.registry.restore;
 
 import io.berth.catalog.TenantDocuments;
-import io.berth.cluster.AccessView;
 import io.berth.cluster.Durability;
 import io.berth.cluster.ServiceCounters;
 import io.berth.concurrent.BackgroundThread;
@@ -9,6 +8,7 @@ import io.berth.control.ControlChannel;
 import io.berth.control.ControlException;
 import io.berth.control.Fields;
 import io.berth.errors.Errors;
+import io.berth.migration.LevelRule;
 import io.berth.node.access.NodeSession;
 import io.berth.node.control.ControlServer;
 import io.berth.node.member.NodeAccess;
@@ -164,7 +164,7 @@ public final class RevocationKeeper implements AutoCloseable {
                             new RevocationPlan(leader.keys().list().list(), replaced, revoked);
                     for (final KeyOrder order : plan.orders()) {
                         if (order.name().indexOf('#') < 0
-                                || level >= AccessView.NODE_REMOVAL_LEVEL) {
+                                || LevelRule.NODE_REMOVAL.appliesAt((int) level)) {
                             leader.keys().change(order);
                         }
                     }
