@@ -17,6 +17,7 @@ import io.berth.wire.StructureCheck;
  * an idle cluster.
  */
 final class PulseSender {
+    private static final int LOAD_LEVEL = WorkerPulseEncoder.coresSinceVersion();
     private static final int MAX_FUNCTIONS = 24;
     private static final long MAX_UINT32 = 0xFFFF_FFFEL;
     private static final int MAX_SPEED = 0xFFFE;
@@ -90,7 +91,7 @@ final class PulseSender {
     }
 
     int poll(final long nowNs, final long lastEventSent) {
-        final boolean isWanted = registration.isLevelKnown();
+        final boolean isWanted = registration.featureLevel >= LOAD_LEVEL;
         if (isWanted && load.cores > 0) {
             lookForNews(nowNs);
         }
@@ -164,11 +165,7 @@ final class PulseSender {
             length = writeLoad(nowNs);
         } else {
             pulse.functionsCount(0);
-            length =
-                    downgrade.to(
-                            WorkerPulseEncoder.coresSinceVersion() - 1,
-                            registration.buffer,
-                            pulse.limit());
+            length = downgrade.to(LOAD_LEVEL - 1, registration.buffer, pulse.limit());
         }
         if (!registration.send(length - MessageHeaderEncoder.ENCODED_LENGTH)) {
             return false;

@@ -125,7 +125,7 @@ final class Registration {
         confirmDue = false;
     }
 
-    /** Whether the leader has named a level at which it reads load, offers and replacements. */
+    /** Whether the leader has named a level at which it reads offers and replacements. */
     boolean isLevelKnown() {
         return featureLevel >= OLDEST_SERVED;
     }

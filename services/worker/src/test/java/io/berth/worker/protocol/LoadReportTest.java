@@ -224,8 +224,8 @@ class LoadReportTest {
     }
 
     @Test
-    void shouldReportNothingBelowTheServedLevel() {
-        worker.peers.featureLevel = 4;
+    void shouldReportNothingUntilTheLeaderNamesItsLevel() {
+        worker.peers.featureLevel = 0;
         worker.ackAll();
 
         busyRound(250, 0);
