@@ -19,7 +19,7 @@ final class LoadMutants {
                             "reports load below level 3",
                             "55",
                             "PulseSender",
-                            "registration.isLevelKnown();",
+                            "registration.featureLevel >= LOAD_LEVEL;",
                             "true;",
                             "or at feature level 2",
                             judged("a level that is raised")),
