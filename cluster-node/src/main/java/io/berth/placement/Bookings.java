@@ -88,6 +88,7 @@ public final class Bookings {
 
     /** Makes a placement a booking if the function and worker allow it; returns true if so. */
     boolean book(final int invocation, final int sandbox) {
+        assert !isBooking(invocation) : "a placement is booked once";
         final int function = invocations.get(invocation, InvocationTable.FUNCTION);
         final int worker = sandboxes.get(sandbox, SandboxTable.WORKER);
         final int flags = invocations.get(invocation, InvocationTable.FLAGS);
@@ -95,7 +96,7 @@ public final class Bookings {
                 areAllowed(function)
                         && workers.get(worker, WorkerTable.TAKES_BOOKINGS) == 1
                         && (!state.functions.hasServers(function)
-                                || core.serverChoice.areWorthBooking(function))
+                                || core.servers.areWorthBooking(function))
                         && ((flags & InvokeFlags.MAY_STAND) != 0
                                         && mayStand(function)
                                         && core.standing.grant(invocation, function, worker)

@@ -88,7 +88,7 @@ public final class ClusterPolicy {
         answer.reason = isSet ? RejectReason.NONE : RejectReason.NOT_INITIALISED;
         answer.policy = isSet ? state.policy : null;
         answer.evacuatedZones = isSet ? state.cell.get(ClusterTable.EVACUATED_ZONES) : 0;
-        answer.preface = isSet ? core.leases.describe() : null;
+        answer.preface = isSet ? core.workerSessions.describeLease() : null;
         core.operators.send(answer, sessionId, correlationId);
     }
 

@@ -2,20 +2,28 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.migration.LevelRule;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.PolicySettings;
+import io.berth.placement.state.SandboxTable;
 import io.berth.schemas.protocol.StartCause;
 
 /** Starts sandboxes for waiting invocations, evicting idle sandboxes if no worker has capacity. */
 public final class ColdStarts {
     private static final int MAX_STARTS = 16;
+    private static final int MAX_BUSY_LOOKED_AT = 16;
+
+    /** Expected time for a worker to respond to a recall. */
+    private static final long RECALL_NS = 50_000_000L;
 
     public final WorkerChoice choice;
     private final PlacementCore core;
     private final PlacementState state;
     private final FunctionTable functions;
     private final WaitingZones waitingZones;
+    private final SandboxTable sandboxes;
+    private long soonestFreeNs;
 
     ColdStarts(final PlacementCore core) {
         this.core = core;
@@ -23,6 +31,7 @@ public final class ColdStarts {
         this.functions = state.functions;
         this.choice = new WorkerChoice(core);
         this.waitingZones = new WaitingZones(core);
+        this.sandboxes = state.sandboxes;
     }
 
     void apply(final PolicySettings policy) {
@@ -74,7 +83,7 @@ public final class ColdStarts {
 
     /** Returns the number of starts needed and allowed now, and schedules a retry for the rest. */
     private long wantedStarts(final int function) {
-        final long missing = core.demand.missing(function);
+        final long missing = missing(function);
         if (missing <= 0) {
             return 0;
         }
@@ -83,9 +92,9 @@ public final class ColdStarts {
                     function, functions.get(function, FunctionTable.BACKOFF_UNTIL_NS));
             return 0;
         }
-        final long expected = core.demand.expectedFree(function, missing);
+        final long expected = expectedFree(function, missing);
         if (expected > 0) {
-            core.scheduler.wakeAt(function, core.demand.soonestFreeNs() + 1);
+            core.scheduler.wakeAt(function, soonestFreeNs() + 1);
         }
         if (missing > expected && isOutOfTokens(function)) {
             return 0;
@@ -177,7 +186,7 @@ public final class ColdStarts {
         final int made = core.eviction.evictFor(function);
         if (made == Eviction.NOT_YET) {
             core.recalls.makeRoom(function);
-            core.sharedEviction.retireFor(function);
+            core.eviction.retireSharedFor(function);
         }
         return made;
     }
@@ -202,7 +211,7 @@ public final class ColdStarts {
         final int paid = functions.get(function, FunctionTable.PAID_STARTS);
         final boolean isPaid = paid > 0 && functions.get(function, FunctionTable.EVICTIONS) == 0;
         final boolean mayPay =
-                paid < core.demand.missing(function)
+                paid < missing(function)
                         && core.roundRobin.hasDeficit(
                                 functions.get(function, FunctionTable.TENANT));
         final boolean isMade = (isPaid || mayPay) && core.eviction.evictRecalled(sandbox, function);
@@ -228,7 +237,7 @@ public final class ColdStarts {
             if (!core.capacity.isContended()
                     && functions.get(function, FunctionTable.EVICTIONS) == 0
                     && core.eviction.evictFor(function) == Eviction.NOT_YET) {
-                core.sharedEviction.retireFor(function);
+                core.eviction.retireSharedFor(function);
             }
             return false;
         }
@@ -238,5 +247,103 @@ public final class ColdStarts {
         start(function, worker);
         core.scheduler.mark(function);
         return true;
+    }
+
+    // ---- how many sandboxes to start
+    // Enough for the queued calls that the limits allow, minus those that are starting or are
+    // expected to become free before a start would finish.
+
+    /** Returns whether the tenant's other functions leave too few slots for the queued calls. */
+    boolean isShortOfSlots(final int function) {
+        return core.limits.grantable(function) < wantedSlots(function);
+    }
+
+    private long wantedSlots(final int function) {
+        final long queued = functions.get(function, FunctionTable.QUEUED);
+        final long own = core.limits.ownGrantable(function);
+        return queued < own ? queued : own;
+    }
+
+    /** Returns how many more sandboxes the grantable calls need; 0 or less if none. */
+    long missing(final int function) {
+        if (functions.hasServers(function)) {
+            return 0;
+        }
+        return sandboxesFor(function, grantableCalls(function))
+                - functions.get(function, FunctionTable.STARTING);
+    }
+
+    private long grantableCalls(final int function) {
+        final long wanted = wantedSlots(function);
+        final long grantable = core.limits.grantable(function);
+        return wanted < grantable ? wanted : grantable;
+    }
+
+    private long sandboxesFor(final int function, final long calls) {
+        final int each = functions.perSandbox(function);
+        return each == 1 ? calls : (calls + each - 1) / each;
+    }
+
+    /**
+     * Returns how many starts, up to {@code most}, are unnecessary because slots will be free
+     * before a start would finish. Booked and shared slots count only if they are being recalled.
+     */
+    long expectedFree(final int function, final long most) {
+        final int each = functions.perSandbox(function);
+        final long calls = grantableCalls(function);
+        // A freed slot also frees concurrency, so it first serves the calls beyond the limit.
+        final long beyond =
+                state.level.has(LevelRule.QUEUE_COUNTS_TOWARDS_LIMIT)
+                        ? functions.get(function, FunctionTable.QUEUED) - calls
+                        : 0;
+        final long expected = Math.max(0, expectedSlots(function, most * each + beyond) - beyond);
+        return sandboxesFor(function, calls) - sandboxesFor(function, calls - expected);
+    }
+
+    private long expectedSlots(final int function, final long most) {
+        final long recalled = core.recalls.expected(function, most);
+        soonestFreeNs = recalled == 0 ? Long.MAX_VALUE : state.nowNs() + RECALL_NS;
+        final long averageRunNs = functions.get(function, FunctionTable.AVERAGE_RUN_NS);
+        if (averageRunNs < 0 || functions.perSandbox(function) > 1) {
+            return recalled;
+        }
+        final long readyNs =
+                state.nowNs() + functions.get(function, FunctionTable.AVERAGE_START_NS);
+        long expected = recalled;
+        int sandbox = state.busy.first(function);
+        for (int i = 0; i < MAX_BUSY_LOOKED_AT && sandbox != NONE && expected < most; i++) {
+            if (isExpectedFree(
+                    sandbox,
+                    sandboxes.get(sandbox, SandboxTable.SINCE_NS) + averageRunNs,
+                    readyNs)) {
+                expected++;
+            }
+            sandbox = state.busy.next(sandbox);
+        }
+        return expected;
+    }
+
+    /** Returns when the first slot counted by the last {@link #expectedFree} should be free. */
+    long soonestFreeNs() {
+        return soonestFreeNs;
+    }
+
+    private boolean isExpectedFree(final int sandbox, final long freeNs, final long readyNs) {
+        final boolean isExpected =
+                freeNs >= state.nowNs()
+                        && freeNs < readyNs
+                        && state.isInUse(sandboxes.get(sandbox, SandboxTable.WORKER))
+                        && !core.sandboxes.isStale(sandbox)
+                        && !isBooked(sandbox);
+        if (isExpected && freeNs < soonestFreeNs) {
+            soonestFreeNs = freeNs;
+        }
+        return isExpected;
+    }
+
+    /** Returns whether a booking holds the sandbox. Its slot may just have been released. */
+    private boolean isBooked(final int sandbox) {
+        final int slot = state.slots.first(sandbox);
+        return slot != NONE && core.bookings.isBooking(state.slots.holder(slot));
     }
 }

@@ -275,6 +275,10 @@ public final class ConcurrencyLimits {
             tenants.add(tenant, TenantTable.RESERVED_IN_FLIGHT, by);
         }
         state.cell.add(ClusterTable.IN_FLIGHT, by);
+        assert functions.get(function, FunctionTable.IN_FLIGHT) >= 0
+                        && functions.get(function, FunctionTable.IN_FLIGHT)
+                                <= tenants.get(tenant, TenantTable.IN_FLIGHT)
+                : "a tenant's slots include its functions'";
     }
 
     /** Changes a live function's reservation and moves its held slots to the matching total. */

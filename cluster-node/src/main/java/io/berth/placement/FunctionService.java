@@ -10,9 +10,13 @@ import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.LabelNames;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
+import io.berth.placement.state.SandboxTable;
+import io.berth.placement.state.SweepKind;
 import io.berth.placement.state.TenantTable;
+import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
+import io.berth.wire.MicroVms;
 import io.berth.wire.PassThrough;
 
 /** Creates, updates and deletes functions and tenants, and averages run and start times. */
@@ -21,6 +25,9 @@ public final class FunctionService {
     private static final int DEFAULT_TENANT_QUEUE = 100_000;
     private static final int AVERAGE_SHIFT = 3;
     private static final int MAX_STOPPED_AT_ONCE = 64;
+
+    /** The feature level from which an owner may not bring code into the workers' JVMs. */
+    private static final int IN_PROCESS_LEVEL = 6;
 
     private final PlacementCore core;
     private final PlacementState state;
@@ -485,5 +492,106 @@ public final class FunctionService {
         return findTenant(tenantName) == NONE && tenants.isFull()
                 ? RejectReason.TOO_MANY_TENANTS
                 : RejectReason.NONE;
+    }
+
+    // ---- tenants that require micro-VMs (rule 69)
+
+    /** Sets or lifts the requirement, and returns NONE or the reason why nothing has changed. */
+    public RejectReason requireMicroVms(final String name, final boolean requiresMicroVms) {
+        final String labels = requiresMicroVms ? MicroVms.LABEL : "";
+        if (!state.isInitialised()) {
+            return RejectReason.NOT_INITIALISED;
+        }
+        if (!state.level.has(LevelRule.MICRO_VMS)) {
+            return RejectReason.UNSUPPORTED_VERSION;
+        }
+        if (!Limits.isName(name, Limits.MAX_NAME_BYTES)) {
+            return RejectReason.INVALID_ARGUMENT;
+        }
+        if (!state.labels.hasRoomFor(labels)) {
+            return RejectReason.TOO_MANY_LABELS;
+        }
+        final int tenant = tenantOrNew(name);
+        if (tenant == NONE) {
+            return RejectReason.TOO_MANY_TENANTS;
+        }
+        if (state.tenants.requiresMicroVms(tenant) != requiresMicroVms) {
+            state.tenants.set(tenant, TenantTable.LABELS, state.labels.bits(labels));
+            core.workerSessions.requiredLabelsChanged(SweepKind.STOP_STALE);
+        }
+        return RejectReason.NONE;
+    }
+
+    /** Returns whether the sandbox is weaker than its tenant requires. */
+    boolean isTooWeak(final int sandbox) {
+        final long required =
+                state.tenantLabels(state.sandboxes.get(sandbox, SandboxTable.FUNCTION));
+        final int worker = state.sandboxes.get(sandbox, SandboxTable.WORKER);
+        return (required & ~state.workers.get(worker, WorkerTable.LABELS)) != 0;
+    }
+
+    /** Returns the {@code limitCurrent} of NO_LABELLED_WORKER. */
+    int missingIsolation(final int function) {
+        final long required = state.tenantLabels(function);
+        if (required == 0) {
+            return 0;
+        }
+        return required == LabelNames.ALL ? MicroVms.IN_PROCESS : MicroVms.REQUIRED;
+    }
+
+    // ---- in-process code
+    // Code in the workers' JVMs can read their keys and every tenant's calls, so only an operator
+    // may bring it there. These methods change no state.
+
+    /** Returns whether these settings name a jar that the function does not already run. */
+    boolean addsInProcessCode(final String tenant, final String name, final String handlerCode) {
+        return guardsInProcessCode() && !runsAsHandler(find(tenant, name), handlerCode);
+    }
+
+    /**
+     * Returns whether a rollback would restore a jar, which an operator may have replaced for a
+     * reason. One for another revision is rejected or is a retry, and restores nothing.
+     *
+     * @param number a published version, or 0 for the function's previous deployment.
+     */
+    boolean restoresInProcessCode(
+            final String tenant, final String name, final long revision, final int number) {
+        final int base = guardsInProcessCode() ? find(tenant, name) : NONE;
+        if (base == NONE
+                || !state.versions.hasDeployment(base)
+                || state.functions.isVersion(base)) {
+            return false;
+        }
+        final int row = state.versions.deployment(base);
+        final int to = state.versions.find(base, number);
+        if (to == NONE || revision != state.deployments.get(row, DeploymentTable.REVISION)) {
+            return false;
+        }
+        final boolean isFormer = to == base;
+        final int kind =
+                isFormer
+                        ? state.deployments.get(row, DeploymentTable.FORMER_KIND)
+                        : state.functions.get(to, FunctionTable.KIND);
+        final String code =
+                isFormer
+                        ? state.deployments.get(row, DeploymentTable.FORMER_CODE)
+                        : state.functions.get(to, FunctionTable.CODE);
+        return kind == SandboxKind.HANDLER.value() && !hasCode(base, SandboxKind.HANDLER, code);
+    }
+
+    private boolean guardsInProcessCode() {
+        return state.isInitialised() && state.level.isAtLeast(IN_PROCESS_LEVEL);
+    }
+
+    /** A HANDLER with the code of the PROCESS that runs stays that PROCESS. */
+    private boolean runsAsHandler(final int function, final String code) {
+        return function != NONE
+                && (hasCode(function, SandboxKind.HANDLER, code)
+                        || hasCode(function, SandboxKind.PROCESS, code));
+    }
+
+    private boolean hasCode(final int function, final SandboxKind kind, final String code) {
+        return state.functions.get(function, FunctionTable.KIND) == kind.value()
+                && state.functions.get(function, FunctionTable.CODE).equals(code);
     }
 }

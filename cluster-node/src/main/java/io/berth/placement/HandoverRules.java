@@ -63,7 +63,7 @@ public final class HandoverRules {
         final int worker = state.sandboxes.get(sandbox, SandboxTable.WORKER);
         return isUnderWay(state.sandboxes.get(sandbox, SandboxTable.FUNCTION))
                 && (state.workers.get(worker, WorkerTable.DRAINING) & WorkerTable.BY_ITSELF) == 0
-                && !core.isolation.forbids(sandbox);
+                && !core.functionService.isTooWeak(sandbox);
     }
 
     /** Does not extend a handover, so that no owner can hold up an operator's drain. */

@@ -47,7 +47,7 @@ final class HomeRequests {
     int take(final int function, final long homeId, final int place) {
         final int home = find(function, homeId);
         if (home != NONE && state.seats.isSeat(home)) {
-            return core.serverChoice.idleSeat(state.seats.serverOf(home), place);
+            return core.servers.idleSeat(state.seats.serverOf(home), place);
         }
         return home != NONE && core.warm.serves(home) ? home : NONE;
     }

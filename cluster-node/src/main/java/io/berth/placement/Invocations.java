@@ -45,6 +45,10 @@ final class Invocations {
 
     /** Creates an invocation without queueing it. The table must not be full. */
     int create(final int client, final int slot, final int function, final Invoke request) {
+        assert state.requestSlots.get(slot, RequestSlotTable.STATE) != RequestSlotTable.OPEN
+                : "a request slot has one invocation at a time";
+        assert functions.get(function, FunctionTable.DELETED) == 0
+                : "a deleted function gets no calls";
         final int invocation = table.allocate();
         table.set(invocation, InvocationTable.CLIENT, client);
         table.set(invocation, InvocationTable.REQUEST_SLOT, slot);
@@ -82,6 +86,8 @@ final class Invocations {
     }
 
     private void enterQueue(final int invocation) {
+        assert table.get(invocation, InvocationTable.STATE) != QUEUED
+                : "an invocation is in its queue once";
         table.set(invocation, InvocationTable.STATE, QUEUED);
         table.set(invocation, InvocationTable.TOKEN, 0);
         table.set(invocation, InvocationTable.SANDBOX, NONE);
@@ -97,6 +103,8 @@ final class Invocations {
     }
 
     private void leaveQueue(final int invocation) {
+        assert table.get(invocation, InvocationTable.STATE) == QUEUED
+                : "only a queued invocation leaves its queue";
         core.recalls.withdraw(invocation);
         table.set(invocation, InvocationTable.RECALL, 0);
         final int function = table.get(invocation, InvocationTable.FUNCTION);
@@ -132,11 +140,21 @@ final class Invocations {
         state.tenants.add(tenant, TenantTable.QUEUED, by);
         state.tenantMemory.recount(tenant);
         state.cell.add(ClusterTable.QUEUED, by);
+        assert functions.get(function, FunctionTable.QUEUED) >= 0
+                        && functions.get(function, FunctionTable.QUEUED)
+                                <= state.tenants.get(tenant, TenantTable.QUEUED)
+                : "a tenant's queued calls include its functions'";
     }
 
     /** Grants a slot and issues its token. Every grant goes through this method. */
     void grant(final int invocation, final int sandbox, final PlacementKind kind) {
         core.steps.take(1);
+        assert table.get(invocation, InvocationTable.STATE) != PLACED
+                : "an invocation holds one slot at a time";
+        assert table.get(invocation, InvocationTable.FUNCTION)
+                        == state.sandboxes.get(sandbox, SandboxTable.FUNCTION)
+                : "a call runs only in its function's sandbox";
+        assert !core.epochs.isClosed() : "a closed epoch issues no token";
         if (table.get(invocation, InvocationTable.STATE) == QUEUED) {
             leaveQueue(invocation);
         }
@@ -190,6 +208,8 @@ final class Invocations {
 
     /** Requeues or finishes an invocation whose token the worker refused or revoked. */
     void returned(final int invocation) {
+        assert table.get(invocation, InvocationTable.STATE) == PLACED
+                : "only a placement can be returned";
         final int function = table.get(invocation, InvocationTable.FUNCTION);
         final boolean isDetached = table.get(invocation, InvocationTable.CLIENT) == NONE;
         if (table.isUncalled(invocation)) {
@@ -295,6 +315,8 @@ final class Invocations {
     }
 
     void command(final int invocation, final int kind) {
+        assert table.get(invocation, InvocationTable.STATE) == PLACED
+                : "a worker hears only of placements";
         final int sandbox = table.get(invocation, InvocationTable.SANDBOX);
         core.steps.take(1);
         core.commands.issue(
@@ -440,6 +462,7 @@ final class Invocations {
             final long inUse,
             final long allowed,
             final RejectReason cause) {
+        assert reason != RejectReason.NONE : "a rejection has a reason";
         final int client = table.get(invocation, InvocationTable.CLIENT);
         if (client != NONE) {
             core.responses.reject(
@@ -504,6 +527,7 @@ final class Invocations {
     }
 
     private void close(final int invocation) {
+        assert table.isLive(invocation) : "an invocation ends once";
         core.bookings.over(invocation);
         final int client = table.get(invocation, InvocationTable.CLIENT);
         final int function = table.get(invocation, InvocationTable.FUNCTION);

@@ -331,7 +331,7 @@ public final class Operators {
         if (function != NONE) {
             page.items.add(core.functionService.describe(function));
         }
-        page.preface = core.bookingQueries.of(page);
+        page.preface = core.invocationQueries.bookingsOf(page);
         send(page, sessionId, correlationId);
     }
 
@@ -355,7 +355,7 @@ public final class Operators {
                                 && !functions.isPartition(index),
                 core.functionService::describe,
                 one -> bytesOf(one.settings()));
-        page.preface = core.bookingQueries.of(page);
+        page.preface = core.invocationQueries.bookingsOf(page);
         send(page, sessionId, correlationId);
     }
 

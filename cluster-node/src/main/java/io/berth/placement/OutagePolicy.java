@@ -54,7 +54,7 @@ public final class OutagePolicy {
     private long leasedUntilNs(final long grantedNs) {
         return Math.max(
                 cell.get(ClusterTable.EARLIER_LEASES_UNTIL_NS),
-                grantedNs + outageNs() + outageNs() / Leases.SLOW_CLOCK);
+                grantedNs + outageNs() + outageNs() / WorkerSessions.SLOW_CLOCK);
     }
 
     /** Records that a dead worker may still run calls in the sandbox's standing slots. */

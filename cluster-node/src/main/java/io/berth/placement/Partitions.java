@@ -228,7 +228,7 @@ final class Partitions {
      * behind it would never be tried.
      */
     long gateOf(final int partition) {
-        if (core.demand.missing(partition) > 0 && core.scaleUp.untilNextNs(partition) > 0) {
+        if (core.starts.missing(partition) > 0 && core.scaleUp.untilNextNs(partition) > 0) {
             return PartitionGates.RATE;
         }
         final int oldest = state.runnable.oldest(partition);

@@ -16,7 +16,6 @@ public final class PlacementCore {
     public final WorkerCommands commands;
     public final Sandboxes sandboxes;
     final SharedSandboxes shared;
-    final SharedEviction sharedEviction;
     public final ProvisionedConcurrency provisioned;
     final KeepAlive keepAlive;
     final Eviction eviction;
@@ -27,13 +26,11 @@ public final class PlacementCore {
     final QueueScheduler scheduler;
     public final ColdStarts starts;
     public final FunctionService functionService;
-    final Versions versions = new Versions(this);
+    public final Versions versions = new Versions(this);
     public final Aliases aliases = new Aliases(this);
-    public final VersionOperators versionOperators = new VersionOperators(this);
     public final ClientSessions clientSessions;
     public final RequestHandler requests;
     public final WorkerSessions workerSessions;
-    public final Leases leases;
     public final WorkerEventHandler workerEvents;
     public final WorkerReports workerReports;
     final Sweeps sweeps;
@@ -42,16 +39,13 @@ public final class PlacementCore {
     public final ClusterPolicy cellPolicy;
     public final WorkerDrains workerDrains;
     public final InvocationQueries invocationQueries;
-    public final BookingQueries bookingQueries;
     public final WaitReason waitReason;
     public final DigestWalk digestWalk;
     public final DeficitRoundRobin roundRobin;
     final CapacityQueue capacity;
     public final WarmPool warm;
     public final Places places;
-    final SandboxDemand demand;
     public final ClusterEpochs epochs;
-    public final HelloValidator hellos;
     public final WorkerLoads loads = new WorkerLoads(this);
     final CpuGate cpuGate = new CpuGate(this);
     public final Rebalancer rebalancer = new Rebalancer(this);
@@ -59,11 +53,9 @@ public final class PlacementCore {
     final FairShares shares = new FairShares(this);
     final MemoryQuotas quotas = new MemoryQuotas(this);
     public final OutagePolicy outages = new OutagePolicy(this);
-    public final TenantIsolation isolation = new TenantIsolation(this);
     final StandingBookings standing = new StandingBookings(this);
     final MassSilence silence = new MassSilence(state);
     public final Servers servers = new Servers(this);
-    final ServerChoice serverChoice = new ServerChoice(this);
     final HomeRequests homes = new HomeRequests(this);
     final Partitions partitions = new Partitions(this);
     public PlacementObserver observer = PlacementObserver.NONE;
@@ -77,7 +69,6 @@ public final class PlacementCore {
         commands = new WorkerCommands(this);
         sandboxes = new Sandboxes(this);
         shared = new SharedSandboxes(this);
-        sharedEviction = new SharedEviction(this);
         provisioned = new ProvisionedConcurrency(this);
         keepAlive = new KeepAlive(this);
         eviction = new Eviction(this);
@@ -89,14 +80,12 @@ public final class PlacementCore {
         capacity = new CapacityQueue(this);
         places = new Places(this);
         warm = new WarmPool(this);
-        demand = new SandboxDemand(this);
         scheduler = new QueueScheduler(this);
         starts = new ColdStarts(this);
         functionService = new FunctionService(this);
         clientSessions = new ClientSessions(this);
         requests = new RequestHandler(this);
         workerSessions = new WorkerSessions(this);
-        leases = new Leases(this);
         workerEvents = new WorkerEventHandler(this);
         workerReports = new WorkerReports(this);
         sweeps = new Sweeps(this);
@@ -105,11 +94,9 @@ public final class PlacementCore {
         cellPolicy = new ClusterPolicy(this);
         workerDrains = new WorkerDrains(this);
         invocationQueries = new InvocationQueries(this);
-        bookingQueries = new BookingQueries(this);
         waitReason = new WaitReason(this);
         digestWalk = new DigestWalk(this);
         epochs = new ClusterEpochs(this);
-        hellos = new HelloValidator(this);
     }
 
     /** Returns whether unfinished work remains for the next log entry. */

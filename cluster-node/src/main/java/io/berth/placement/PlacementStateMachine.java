@@ -153,13 +153,13 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
     @Override
     public boolean addsInProcessCode(
             final String tenant, final String name, final String handlerCode) {
-        return new InProcessCode(core).isAddedBy(tenant, name, handlerCode);
+        return core.functionService.addsInProcessCode(tenant, name, handlerCode);
     }
 
     @Override
     public boolean restoresInProcessCode(
             final String tenant, final String name, final long revision, final int version) {
-        return new InProcessCode(core).isRestoredBy(tenant, name, revision, version);
+        return core.functionService.restoresInProcessCode(tenant, name, revision, version);
     }
 
     @Override

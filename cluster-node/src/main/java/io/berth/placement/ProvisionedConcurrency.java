@@ -387,7 +387,7 @@ public final class ProvisionedConcurrency {
                         - functions.get(function, FunctionTable.KEPT);
         if (functions.get(function, FunctionTable.EVICTIONS) < missing
                 && core.eviction.evictFor(function) == Eviction.NOT_YET) {
-            core.sharedEviction.retireFor(function);
+            core.eviction.retireSharedFor(function);
         }
         functions.set(function, FunctionTable.IN_PROVISION, WAITS_FOR_CAPACITY);
         state.provisionWaiters.addLast(CELL, function);

@@ -74,7 +74,7 @@ final class QueueScheduler {
         final boolean isInVain =
                 (functions.get(function, FunctionTable.WAITS) == SLOT
                                 && !(state.level.has(LevelRule.QUEUE_COUNTS_TOWARDS_LIMIT)
-                                        && core.demand.missing(function) > 0))
+                                        && core.starts.missing(function) > 0))
                         || (core.capacity.isTried(function)
                                 && functions.get(function, FunctionTable.PAID_STARTS) == 0);
         if (!isInVain || state.openBookings.size() > 0) {
@@ -418,7 +418,7 @@ final class QueueScheduler {
 
     /** Returns whether a call has waited beyond standingQueueNs since the queue was last empty. */
     boolean isStanding(final int function) {
-        if (core.serverChoice.hasPoolQueue(function)) {
+        if (core.servers.hasPoolQueue(function)) {
             return false;
         }
         if (functions.get(function, FunctionTable.STANDING) == 1) {
@@ -545,14 +545,14 @@ final class QueueScheduler {
                     functions.isPartition(function) ? core.partitions.gateOf(function) : 0;
             if (gate != 0) {
                 waitAt(function, gate);
-            } else if (core.demand.isShortOfSlots(function) || isAtQuota(function)) {
+            } else if (core.starts.isShortOfSlots(function) || isAtQuota(function)) {
                 waitForSlot(function);
             }
         }
     }
 
     private boolean isAtQuota(final int function) {
-        return !core.quotas.admits(function) && core.demand.missing(function) > 0;
+        return !core.quotas.admits(function) && core.starts.missing(function) > 0;
     }
 
     private void waitForSlot(final int function) {

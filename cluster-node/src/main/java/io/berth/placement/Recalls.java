@@ -126,7 +126,7 @@ final class Recalls {
         if (booking == NONE
                 && limit == RejectReason.NONE
                 && core.quotas.awaitsBusy(function)
-                && core.demand.missing(function) > 0) {
+                && core.starts.missing(function) > 0) {
             booking = find(RejectReason.TENANT_MEMORY);
         }
         if (booking != NONE) {

@@ -304,7 +304,7 @@ public final class RequestHandler {
         final RejectReason spokenFor =
                 core.limits.spokenFor(function, (request.flags & InvokeFlags.HOLDS_CALLS) != 0);
         if (spokenFor != RejectReason.NONE
-                && !core.serverChoice.hasPoolQueue(function)
+                && !core.servers.hasPoolQueue(function)
                 && !core.recalls.mayServe(client, function, request.flags, spokenFor)) {
             final long waiting = state.functions.get(function, FunctionTable.QUEUED);
             rejectAtLimit(client, slot, function, spokenFor, Limits.RETRY_CONCURRENCY_NS, waiting);
@@ -390,8 +390,7 @@ public final class RequestHandler {
     }
 
     private Wait waitForServer(final int client, final int slot, final int function) {
-        if (core.serverChoice.servingSlots(function) + core.serverChoice.slots(function, true)
-                > 0) {
+        if (core.servers.servingSlots(function) + core.servers.slotsInService(function, true) > 0) {
             return Wait.UNTIL_DEADLINE;
         }
         core.responses.reject(
@@ -401,7 +400,7 @@ public final class RequestHandler {
                 0,
                 state.functionId(function),
                 0,
-                core.serverChoice.slots(function, false));
+                core.servers.slotsInService(function, false));
         return Wait.NOT;
     }
 
@@ -435,7 +434,7 @@ public final class RequestHandler {
                     RejectReason.NO_LABELLED_WORKER,
                     0,
                     state.functionId(function),
-                    core.isolation.detail(function),
+                    core.functionService.missingIsolation(function),
                     0);
         } else if (state.sandboxes.isFull()) {
             core.responses.reject(

@@ -217,6 +217,9 @@ final class ResponseCache {
         final int sandbox = invocations.get(invocation, InvocationTable.SANDBOX);
         final int worker = state.sandboxes.get(sandbox, SandboxTable.WORKER);
         placed.invocationId = state.invocationId(invocation);
+        assert state.slots.holderOf(sandbox, invocations.get(invocation, InvocationTable.TOKEN))
+                        == invocation
+                : "a placement names a slot that its invocation holds";
         placed.token = invocations.get(invocation, InvocationTable.TOKEN);
         placed.sandboxId = state.sandboxId(sandbox);
         placed.sandboxSlot = invocations.get(invocation, InvocationTable.SANDBOX_SLOT);

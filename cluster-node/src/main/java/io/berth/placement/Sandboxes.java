@@ -61,6 +61,10 @@ public final class Sandboxes {
     private void start(
             final int sandbox, final int function, final int worker, final StartCause cause) {
         core.steps.take(2);
+        assert state.isActive(worker) : "sandboxes start only on active workers";
+        assert workers.get(worker, WorkerTable.SANDBOXES)
+                        < workers.get(worker, WorkerTable.MAX_SANDBOXES)
+                : "a start keeps the worker's limit of sandboxes";
         table.set(sandbox, SandboxTable.FUNCTION, function);
         table.set(
                 sandbox,
@@ -92,6 +96,7 @@ public final class Sandboxes {
 
     /** Makes an unoccupied sandbox idle, or stops it if it must not serve again. */
     void becomeIdle(final int sandbox) {
+        assert table.get(sandbox, SandboxTable.HELD) == 0 : "an idle sandbox holds no slot";
         final int worker = table.get(sandbox, SandboxTable.WORKER);
         final boolean isDraining =
                 workers.get(worker, WorkerTable.STATE) == WorkerState.DRAINING.value();
@@ -119,6 +124,8 @@ public final class Sandboxes {
 
     /** Keeps an idle sandbox on a draining worker until its function has others elsewhere. */
     void leaveLater(final int sandbox) {
+        assert table.get(sandbox, SandboxTable.STATE) == IDLE
+                : "only an idle sandbox waits to leave";
         if (table.get(sandbox, SandboxTable.POOLED) != LEAVING) {
             park(sandbox);
             table.set(sandbox, SandboxTable.POOLED, LEAVING);
@@ -206,6 +213,12 @@ public final class Sandboxes {
 
     /** Grants the invocation a slot in the sandbox and returns that slot. */
     int grant(final int sandbox, final int invocation, final long token) {
+        assert table.get(sandbox, SandboxTable.STATE) == IDLE
+                        || table.get(sandbox, SandboxTable.STATE) == BUSY && table.isShared(sandbox)
+                : "only an idle or a shared sandbox has a free slot";
+        assert token > table.get(sandbox, SandboxTable.TOKEN) : "a sandbox's tokens increase";
+        assert state.isInUse(table.get(sandbox, SandboxTable.WORKER))
+                : "calls go only to connected workers";
         final int function = table.get(sandbox, SandboxTable.FUNCTION);
         if (!state.invocations.isUncalled(invocation)) {
             core.keepAlive.beforeGrant(function, invocation);
@@ -233,6 +246,7 @@ public final class Sandboxes {
 
     /** Releases a slot that its worker reported free, or in which nothing can still be running. */
     void releaseSlot(final int slot) {
+        assert state.slots.isHeld(slot) : "a slot is freed once";
         final int sandbox = Slots.sandboxOf(slot);
         final int function = table.get(sandbox, SandboxTable.FUNCTION);
         core.loads.released(slot);
@@ -256,6 +270,7 @@ public final class Sandboxes {
 
     /** Detaches a slot from its invocation, which is about to be LOST. The slot stays held. */
     void disown(final int slot) {
+        assert state.slots.isHeld(slot) : "only a held slot has a holder";
         core.loads.released(slot);
         state.standing.setResting(state.slots.holder(slot), false);
         state.slots.disown(slot);
@@ -295,6 +310,8 @@ public final class Sandboxes {
 
     /** Marks a dead worker's sandbox LOST. Its slots count until its runs time out (rule 26). */
     void becomeLost(final int sandbox) {
+        assert table.get(sandbox, SandboxTable.HELD) == 1
+                : "a sandbox is lost only while a run may go on";
         core.observer.goes(sandbox);
         changeState(sandbox, LOST);
         core.outages.strand(sandbox);
@@ -307,6 +324,8 @@ public final class Sandboxes {
 
     /** Removes a sandbox that no longer exists and holds no slots. */
     void remove(final int sandbox) {
+        assert table.get(sandbox, SandboxTable.HELD) == 0
+                : "a sandbox goes only after its slots are free";
         core.observer.goes(sandbox);
         final int function = table.get(sandbox, SandboxTable.FUNCTION);
         final int worker = table.get(sandbox, SandboxTable.WORKER);
@@ -344,6 +363,11 @@ public final class Sandboxes {
 
     private void changeUsedMb(final int worker, final int by) {
         workers.add(worker, WorkerTable.USED_MB, by);
+        assert workers.get(worker, WorkerTable.USED_MB) >= 0 : "memory is freed once";
+        assert by <= 0
+                        || workers.get(worker, WorkerTable.USED_MB)
+                                <= workers.get(worker, WorkerTable.MEMORY_MB)
+                : "a start fits the worker's memory";
         if (state.isActive(worker)) {
             state.cell.add(ClusterTable.USED_MB, by);
         }
@@ -408,6 +432,8 @@ public final class Sandboxes {
     // ---- states
 
     private void changeState(final int sandbox, final int newState) {
+        assert table.get(sandbox, SandboxTable.STATE) != LOST : "a lost sandbox never comes back";
+        assert newState != STARTING : "a sandbox starts once";
         leave(sandbox);
         state.fleet.sandboxChanged(table.get(sandbox, SandboxTable.STATE), newState);
         table.set(sandbox, SandboxTable.STATE, newState);

@@ -80,6 +80,7 @@ final class ScaleUpBudget {
 
     /** Takes a token for a start. {@link #untilNextNs} must have returned 0. */
     void take(final int function) {
+        assert level(function) >= periodNs() : "a start takes a token that is there";
         final int owner = functions.limitsOf(function);
         functions.set(owner, FunctionTable.SCALE_UP_LEVEL, level(function) - periodNs());
         functions.set(owner, FunctionTable.SCALE_UP_AT_NS, state.nowNs());

@@ -11,6 +11,7 @@ import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.Seats;
 import io.berth.placement.state.ServerTable;
 import io.berth.placement.state.WorkerTable;
+import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.ServerAction;
 import io.berth.schemas.protocol.WorkerState;
@@ -20,7 +21,7 @@ import io.berth.wire.ServerLimits;
 /**
  * Gives each server one seat for each of its slots (rule 72). A seat counts in every state, so a
  * server never has more calls than slots. Seats start and stop on the function's timer, and at once
- * for an operator or an offer.
+ * for an operator or an offer. It also chooses the seat for each call.
  */
 public final class Servers {
     /** The pause after a failed start, and between searches for a worker. */
@@ -29,18 +30,27 @@ public final class Servers {
     /** After a failed start, seats stay where they are: that worker may not reach the server. */
     private static final long SETTLED_NS = 60_000_000_000L;
 
+    private static final long FIRST_REST_NS = 2_000_000_000L;
+
+    /** Each further report makes the rest four times as long, so the longest is 128 s. */
+    private static final int MOST_REPORTS = 4;
+
+    /** A worker repeats its report each second while the errors continue. */
+    private static final long REPORT_LASTS_NS = 3_000_000_000L;
+
+    /** Servers that can take one call in this time, all together, are worth booking. */
+    private static final long BOOKED_INTERVAL_NS = 2_000_000L;
+
     private final PlacementCore core;
     private final PlacementState state;
     private final ServerTable servers;
     private final Seats seats;
-    private final ServerRests rests;
 
     Servers(final PlacementCore core) {
         this.core = core;
         state = core.state;
         servers = state.servers;
         seats = state.seats;
-        rests = new ServerRests(core);
     }
 
     // ---- operators and workers
@@ -194,7 +204,7 @@ public final class Servers {
         if (!servers.isWanted(server) || servers.isResting(server)) {
             return true;
         }
-        if (rests.report(server, hasRespondedWell)) {
+        if (reportErrors(server, hasRespondedWell)) {
             // This worker remembers the errors, so it reports the next one at once.
             servers.set(
                     server,
@@ -273,7 +283,7 @@ public final class Servers {
         if (servers.isWanted(server) && hasLostItsWorker(server)) {
             servers.set(server, ServerTable.DETACHED, 1);
         }
-        rests.endIfDue(server);
+        endRestIfDue(server);
         if (servers.isResting(server)) {
             core.scheduler.wakeAt(function, servers.get(server, ServerTable.RESTS_UNTIL_NS));
         }
@@ -396,5 +406,145 @@ public final class Servers {
                         servers.get(server, ServerTable.CHECK),
                         servers.get(server, ServerTable.SENDS_NAME) == 1)
                 : "";
+    }
+
+    // ---- rests
+    // A server that returns only errors is always idle, so it would get nearly all calls. It rests
+    // only while another server does better.
+
+    /** Counts a report of errors, and returns whether the server begins to rest. */
+    boolean reportErrors(final int server, final boolean hasRespondedWell) {
+        final int before = hasRespondedWell ? 0 : servers.get(server, ServerTable.ERROR_REPORTS);
+        final int reports = Math.min(before + 1, MOST_REPORTS);
+        servers.set(server, ServerTable.ERROR_REPORTS, reports);
+        servers.set(server, ServerTable.FAILED_AT_NS, state.nowNs());
+        if (!hasSubstitute(server, 1)) {
+            return false;
+        }
+        final long restNs = FIRST_REST_NS << 2 * (reports - 1);
+        servers.set(server, ServerTable.RESTS_UNTIL_NS, state.nowNs() + restNs);
+        return true;
+    }
+
+    /** Ends the server's rest if its time is over, or if no other server does better. */
+    void endRestIfDue(final int server) {
+        if (servers.isResting(server)
+                && (state.nowNs() >= servers.get(server, ServerTable.RESTS_UNTIL_NS)
+                        || !hasSubstitute(server, 0))) {
+            servers.set(server, ServerTable.RESTS_UNTIL_NS, 0);
+        }
+    }
+
+    /** Returns whether another server of the function works, with at least this many seats. */
+    private boolean hasSubstitute(final int server, final int seats) {
+        for (int one = state.seats.firstServer(servers.get(server, ServerTable.FUNCTION));
+                one != NONE;
+                one = state.seats.nextServer(one)) {
+            core.steps.takeNodes(1);
+            if (one != server
+                    && works(one)
+                    && servers.get(one, ServerTable.IDLE) + servers.get(one, ServerTable.BUSY)
+                            >= seats) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean works(final int server) {
+        final boolean keepsErring =
+                servers.get(server, ServerTable.ERROR_REPORTS) > 1
+                        && state.nowNs() - servers.get(server, ServerTable.FAILED_AT_NS)
+                                < REPORT_LASTS_NS;
+        return servers.isWanted(server)
+                && servers.get(server, ServerTable.FAILING) == 0
+                && !servers.isResting(server)
+                && !keepsErring;
+    }
+
+    // ---- the seat for the next call
+
+    /** Returns an idle seat of the server with the lowest share of busy slots, or -1. */
+    int chooseSeat(final int function, final int place) {
+        int best = NONE;
+        for (int one = seats.firstServer(function); one != NONE; one = seats.nextServer(one)) {
+            core.steps.takeNodes(1);
+            if (best == NONE || isBefore(one, seats.serverOf(best))) {
+                final int seat = idleSeat(one, place);
+                best = seat == NONE ? best : seat;
+            }
+        }
+        return best;
+    }
+
+    private boolean isBefore(final int server, final int other) {
+        final int difference =
+                servers.get(server, ServerTable.BUSY) * servers.get(other, ServerTable.SLOTS)
+                        - servers.get(other, ServerTable.BUSY)
+                                * servers.get(server, ServerTable.SLOTS);
+        return difference < 0
+                || difference == 0
+                        && servers.get(server, ServerTable.LAST_TOKEN)
+                                < servers.get(other, ServerTable.LAST_TOKEN);
+    }
+
+    /** Returns an idle seat of the server, preferably on the client's own worker, or -1. */
+    int idleSeat(final int server, final int place) {
+        final int own = Places.workerIn(place);
+        int best = NONE;
+        int number = 0;
+        for (int left = servers.get(server, ServerTable.IDLE);
+                left > 0 && number < ServerLimits.SLOTS;
+                number++) {
+            final int seat = seats.at(server, number);
+            if (seat != NONE
+                    && state.sandboxes.get(seat, SandboxTable.STATE) == SandboxTable.IDLE) {
+                left--;
+                final boolean isNearest =
+                        own == NONE || state.sandboxes.get(seat, SandboxTable.WORKER) == own;
+                if ((best == NONE || isNearest) && core.warm.serves(seat)) {
+                    best = seat;
+                    left = isNearest ? 0 : left;
+                }
+            }
+        }
+        core.steps.takeNodes(number);
+        return best;
+    }
+
+    /**
+     * Returns whether the function's placements may be bookings. Slow servers gain nothing from
+     * them, and a booking lets its client's calls overtake older calls of other clients.
+     */
+    boolean areWorthBooking(final int function) {
+        final long averageNs = state.functions.get(function, FunctionTable.AVERAGE_RUN_NS);
+        return core.bookings.mode(function) == BookingMode.ON
+                || averageNs >= 0 && averageNs <= BOOKED_INTERVAL_NS * servingSlots(function);
+    }
+
+    /**
+     * Returns whether calls wait for servers in order of arrival, limited only by the queue's size.
+     */
+    boolean hasPoolQueue(final int function) {
+        return state.functions.hasServers(function)
+                && state.level.isAtLeast(ServerLimits.POOL_LEVEL);
+    }
+
+    /** Returns the number of seats that are idle or busy. */
+    int servingSlots(final int function) {
+        return state.functions.get(function, FunctionTable.IDLE)
+                + state.functions.get(function, FunctionTable.BUSY);
+    }
+
+    /** Returns the slots of the servers that are in service, optionally only of healthy ones. */
+    int slotsInService(final int function, final boolean onlyHealthy) {
+        int slots = 0;
+        for (int one = seats.firstServer(function); one != NONE; one = seats.nextServer(one)) {
+            if (servers.isWanted(one)
+                    && !(onlyHealthy && servers.get(one, ServerTable.FAILING) == 1)) {
+                slots += servers.get(one, ServerTable.SLOTS);
+            }
+        }
+        return slots;
     }
 }

@@ -160,7 +160,7 @@ final class Sweeps {
                 && core.sandboxes.isStale(sandbox)) {
             return true;
         }
-        if (current == SandboxTable.STARTING && core.isolation.forbids(sandbox)) {
+        if (current == SandboxTable.STARTING && core.functionService.isTooWeak(sandbox)) {
             return true;
         }
         if (workers.get(worker, WorkerTable.DRAINING) == 0 || !state.isConnected(worker)) {

@@ -30,7 +30,7 @@ public final class WaitReason {
     boolean isFull(final int invocation) {
         final int function = state.invocations.get(invocation, InvocationTable.FUNCTION);
         if (functions.hasServers(function)) {
-            return core.serverChoice.areWorthBooking(function);
+            return core.servers.areWorthBooking(function);
         }
         return core.limits.blocking(function) != RejectReason.NONE
                 || !core.quotas.admits(function)
@@ -49,7 +49,7 @@ public final class WaitReason {
         if (functions.hasServers(function)) {
             return RejectReason.NO_SERVER;
         }
-        if (core.demand.missing(function) <= 0) {
+        if (core.starts.missing(function) <= 0) {
             return RejectReason.SANDBOX_EXPECTED;
         }
         if (core.startFailures.isBackingOff(function)) {
@@ -119,14 +119,14 @@ public final class WaitReason {
         if (functions.hasServers(function)) {
             return RejectReason.NO_SERVER;
         }
-        final long missing = core.demand.missing(function);
+        final long missing = core.starts.missing(function);
         if (missing <= 0) {
             return RejectReason.SANDBOX_EXPECTED;
         }
         if (core.startFailures.isBackingOff(function)) {
             return RejectReason.START_FAILED;
         }
-        if (missing <= core.demand.expectedFree(function, missing)) {
+        if (missing <= core.starts.expectedFree(function, missing)) {
             return RejectReason.SANDBOX_EXPECTED;
         }
         if (core.scaleUp.untilNextNs(function) > 0) {
@@ -179,9 +179,9 @@ public final class WaitReason {
             case TENANT_MEMORY:
                 return core.quotas.neededMb(function);
             case NO_LABELLED_WORKER:
-                return core.isolation.detail(function);
+                return core.functionService.missingIsolation(function);
             case NO_SERVER:
-                return core.serverChoice.servingSlots(function);
+                return core.servers.servingSlots(function);
             case NO_CAPACITY:
                 return functions.get(function, FunctionTable.MEMORY_MB);
             default:
@@ -203,7 +203,7 @@ public final class WaitReason {
             case NO_CAPACITY:
                 return state.candidates.mostFreeMb();
             case NO_SERVER:
-                return core.serverChoice.slots(function, false);
+                return core.servers.slotsInService(function, false);
             default:
                 return core.limits.allowed(function, cause);
         }

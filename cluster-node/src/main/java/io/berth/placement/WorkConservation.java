@@ -59,11 +59,11 @@ final class WorkConservation {
         if (core.warm.hasAny(function)) {
             return "its first queued call waits though one of its sandboxes is idle";
         }
-        final long missing = core.demand.missing(function);
+        final long missing = core.starts.missing(function);
         final boolean isStartable =
                 missing > 0
                         && !core.startFailures.isBackingOff(function)
-                        && core.demand.expectedFree(function, missing) < missing
+                        && core.starts.expectedFree(function, missing) < missing
                         && core.scaleUp.untilNextNs(function) == 0
                         && core.quotas.admits(function)
                         && core.starts.choice.fitsAnywhere(function);

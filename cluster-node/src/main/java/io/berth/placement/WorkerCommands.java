@@ -63,6 +63,9 @@ public final class WorkerCommands {
             final long token) {
         final long number = workers.get(worker, WorkerTable.LAST_COMMAND_ISSUED) + 1;
         final int command = table.allocate();
+        assert command != NONE : "the table has room for every command";
+        assert number > workers.get(worker, WorkerTable.LAST_COMMAND_CONFIRMED)
+                : "a worker confirms only what was issued";
         workers.set(worker, WorkerTable.LAST_COMMAND_ISSUED, number);
         table.set(command, CommandTable.NUMBER, number);
         table.set(command, CommandTable.KIND, kind);
@@ -184,7 +187,9 @@ public final class WorkerCommands {
             case START:
                 final int sandbox = sandboxOf(command);
                 // If the sandbox is gone or forbidden, a stop avoids a gap in the numbers.
-                return sandbox == NONE || core.isolation.forbids(sandbox) ? stop : startOf(sandbox);
+                return sandbox == NONE || core.functionService.isTooWeak(sandbox)
+                        ? stop
+                        : startOf(sandbox);
             case REVOKE:
                 revoke.sandboxSlot = table.get(command, CommandTable.SANDBOX_SLOT);
                 revoke.token = table.get(command, CommandTable.TOKEN);

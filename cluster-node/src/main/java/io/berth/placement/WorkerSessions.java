@@ -4,6 +4,8 @@ import static io.berth.placement.state.RecordTable.NONE;
 import static io.berth.placement.state.RecordTable.NO_SESSION;
 
 import io.berth.migration.LevelRule;
+import io.berth.placement.message.Preface;
+import io.berth.placement.message.WorkerMessages.LongLease;
 import io.berth.placement.message.WorkerMessages.RegistrationMessage;
 import io.berth.placement.message.WorkerMessages.WorkerAck;
 import io.berth.placement.message.WorkerMessages.WorkerUnknown;
@@ -25,6 +27,13 @@ public final class WorkerSessions {
     private static final int DISCONNECTED = WorkerState.DISCONNECTED.value();
     private static final int DEAD = WorkerState.DEAD.value();
     private static final int DRAINING = WorkerState.DRAINING.value();
+    private static final long LONGEST_LEASE_NS = 30_000_000_000L;
+
+    /** Minimum interval between two long leases for one worker. */
+    private static final long RENEW_NS = 250_000_000L;
+
+    /** The grace grows by 1/64 of the extension to cover slow clocks; rule 24 assumes 1 %. */
+    static final int SLOW_CLOCK = 64;
 
     private final PlacementCore core;
     private final PlacementState state;
@@ -32,6 +41,7 @@ public final class WorkerSessions {
     private final WorkerWelcome welcome = new WorkerWelcome();
     private final WorkerAck ack = new WorkerAck();
     private final WorkerUnknown unknown = new WorkerUnknown();
+    private final LongLease lease = new LongLease();
 
     WorkerSessions(final PlacementCore core) {
         this.core = core;
@@ -349,7 +359,7 @@ public final class WorkerSessions {
         ack.pulseNumber = pulseNumber;
         ack.outageNs = core.outages.outageNs();
         send(ack, worker);
-        core.leases.renew(worker, pulseNumber);
+        renewLease(worker, pulseNumber);
     }
 
     void send(final RegistrationMessage message, final int worker) {
@@ -464,7 +474,7 @@ public final class WorkerSessions {
         }
         disconnect(worker, false);
         core.silence.end();
-        wakeAt(worker, state.nowNs() + core.leases.shortGraceNs());
+        wakeAt(worker, state.nowNs() + shortGraceNs());
     }
 
     void onTimer(final int worker) {
@@ -556,6 +566,7 @@ public final class WorkerSessions {
     }
 
     private void deactivate(final int worker, final int newState) {
+        assert state.isActive(worker) : "only an active worker's memory is in the totals";
         state.candidates.remove(worker);
         if (state.level.has(LevelRule.HEALTHY_WORKERS_FIRST)
                 && (state.fleet.hasSuspects() || state.cpu.faulty() > 0)) {
@@ -568,6 +579,10 @@ public final class WorkerSessions {
     }
 
     private void setState(final int worker, final int newState) {
+        assert workers.get(worker, WorkerTable.STATE) != DEAD
+                        || newState == DEAD
+                        || newState == WorkerState.NONE.value()
+                : "a dead worker never comes back";
         state.fleet.workerChanged(workers.get(worker, WorkerTable.STATE), newState);
         workers.set(worker, WorkerTable.STATE, newState);
         indexLabels(worker);
@@ -594,5 +609,66 @@ public final class WorkerSessions {
 
     private void wakeAt(final int worker, final long atNs) {
         state.deadlines.set(DeadlineQueue.WORKER, worker, atNs);
+    }
+
+    // ---- long leases (rule 51)
+    // Each is granted for one message of one worker, which is not declared dead before it expires.
+    // Shortening the lease therefore needs no confirmation. Workers without bookings keep the
+    // configured lease and graces.
+
+    public RejectReason setLease(final long leaseNs) {
+        if (!state.isInitialised()) {
+            return RejectReason.NOT_INITIALISED;
+        }
+        if (!state.level.has(LevelRule.LEASES)) {
+            return RejectReason.UNSUPPORTED_VERSION;
+        }
+        final long shortestNs = state.settings.leaseNs();
+        if (!Limits.isIn(leaseNs, shortestNs, Math.max(shortestNs, LONGEST_LEASE_NS))) {
+            return RejectReason.INVALID_ARGUMENT;
+        }
+        state.cell.set(ClusterTable.LEASE_EXTRA_NS, leaseNs - shortestNs);
+        return RejectReason.NONE;
+    }
+
+    /**
+     * Returns the lease and payload settings for operators, or null before {@link
+     * LevelRule#LEASES}.
+     */
+    Preface.OfPolicy describeLease() {
+        return state.level.has(LevelRule.LEASES)
+                ? new Preface.OfPolicy(
+                        leaseNs(),
+                        state.settings.leaseNs(),
+                        state.settings.maxPayloadLength(),
+                        core.outages.outageNs())
+                : null;
+    }
+
+    /** Grants a long lease, if one is due, for the acknowledged message with this number. */
+    void renewLease(final int worker, final long pulseNumber) {
+        if (leaseExtraNs() == 0 || workers.get(worker, WorkerTable.TAKES_BOOKINGS) == 0) {
+            return;
+        }
+        final long untilNs = state.nowNs() + shortGraceNs();
+        if (untilNs - workers.get(worker, WorkerTable.LEASED_UNTIL_NS) >= RENEW_NS) {
+            workers.set(worker, WorkerTable.LEASED_UNTIL_NS, untilNs);
+            lease.pulseNumber = pulseNumber;
+            lease.leaseNs = leaseNs();
+            send(lease, worker);
+        }
+    }
+
+    /** Returns the time after which a lease granted now has certainly expired. */
+    long shortGraceNs() {
+        return state.settings.workerShortGraceNs() + leaseExtraNs() + leaseExtraNs() / SLOW_CLOCK;
+    }
+
+    public long leaseNs() {
+        return state.settings.leaseNs() + leaseExtraNs();
+    }
+
+    private long leaseExtraNs() {
+        return state.cell.get(ClusterTable.LEASE_EXTRA_NS);
     }
 }

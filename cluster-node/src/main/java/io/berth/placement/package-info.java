@@ -11,22 +11,25 @@
  * <ul>
  *   <li>Each entry and its bounded work: {@code LogEntries}, {@code Deadlines}, {@code Sweeps},
  *       {@code StepBudget}, {@code DigestWalk}.
- *   <li>Clients and calls: {@code ClientSessions}, {@code HelloValidator}, {@code RequestHandler},
- *       {@code ResponseCache}, {@code Invocations}.
+ *   <li>Clients and calls: {@code ClientSessions}, {@code RequestHandler}, {@code ResponseCache},
+ *       {@code Invocations}.
  *   <li>Limits: {@code ConcurrencyLimits}, {@code MemoryQuotas}, {@code ScaleUpBudget}.
  *   <li>Queues and fairness: {@code QueueScheduler}, {@code CapacityQueue}, {@code
  *       DeficitRoundRobin}, {@code FairShares}, {@code WaitReason}, {@code WorkConservation}.
- *   <li>Bookings: {@code Bookings}, {@code Recalls}, {@code Leases}.
- *   <li>Starting sandboxes: {@code ColdStarts}, {@code SandboxDemand}, {@code WorkerChoice} and its
- *       policies, {@code StartFailures}, {@code ProvisionedConcurrency}.
+ *   <li>Bookings: {@code Bookings}, {@code Recalls}.
+ *   <li>Starting sandboxes: {@code ColdStarts}, {@code WorkerChoice} and its policies, {@code
+ *       StartFailures}, {@code ProvisionedConcurrency}.
  *   <li>Using and stopping sandboxes: {@code Sandboxes}, {@code WarmPool}, {@code SharedSandboxes},
- *       {@code KeepAlive}, {@code Eviction}, {@code SharedEviction}.
+ *       {@code KeepAlive}, {@code Eviction}.
  *   <li>CPU load: {@code WorkerLoads}, {@code CpuGate}, {@code Rebalancer}.
  *   <li>Workers: {@code WorkerSessions}, {@code WorkerCommands}, {@code WorkerEventHandler}, {@code
  *       WorkerReports}, {@code WorkerDrains}.
- *   <li>Functions: {@code FunctionService}, {@code Versions}, {@code Aliases}.
- *   <li>Operators: {@code Operators}, {@code VersionOperators}, {@code ClusterPolicy}, {@code
- *       ClusterEpochs}, {@code InvocationQueries}, {@code BookingQueries}.
+ *   <li>Functions: {@code FunctionService}, {@code Versions}, {@code Aliases}, {@code Servers}.
+ *   <li>Operators: {@code Operators}, {@code ClusterPolicy}, {@code ClusterEpochs}, {@code
+ *       InvocationQueries}.
  * </ul>
+ *
+ * <p>{@code assert} states an invariant where it must hold, with a constant message. Tests and the
+ * simulation enable assertions, and nodes do not, so an assertion must have no effect.
  */
 package io.berth.placement;

@@ -3,7 +3,11 @@ package io.berth.client.protocol;
 import io.berth.client.protocol.RequestSlot.Phase;
 import io.berth.schemas.protocol.CancelEncoder;
 import io.berth.schemas.protocol.ClientResyncEncoder;
+import io.berth.schemas.protocol.InvokeEncoder;
+import io.berth.schemas.protocol.InvokeWithEncoder;
+import io.berth.schemas.protocol.OwnWorkerEncoder;
 import io.berth.schemas.protocol.ReleaseEncoder;
+import io.berth.wire.TenantIds;
 
 /**
  * Sends the messages of request slots and times their resends, resyncs and cancellations (rules 12
@@ -18,11 +22,12 @@ final class RequestSender {
     private static final int MAX_CANCELS = 4;
     private static final int RUNNING_RESYNC_FACTOR = 5;
 
+    /** OwnWorker has no response, so it is repeated in case a change of leader has lost it. */
+    private static final long OWN_WORKER_REPEAT_NS = 10_000_000_000L;
+
     private final ClientCore core;
     private final RepeatWindow repeats;
     private final RoundTrip roundTrip;
-    private final OwnWorkerReport ownWorker;
-    private final InvokeMessage invoke;
     private final CancelEncoder cancel = new CancelEncoder();
     private final ReleaseEncoder release = new ReleaseEncoder();
     private final ClientResyncEncoder resync = new ClientResyncEncoder();
@@ -32,12 +37,16 @@ final class RequestSender {
     private boolean stuck;
 
     private boolean resyncsWanted;
+    private final InvokeEncoder invoke = new InvokeEncoder();
+    private final InvokeWithEncoder extended = new InvokeWithEncoder();
+    private final OwnWorkerEncoder ownWorker = new OwnWorkerEncoder();
+    private long toldClientId;
+    private long toldWorkerId;
+    private long tellAgainNs;
 
     RequestSender(final ClientCore core) {
         this.core = core;
         repeats = new RepeatWindow(core.alarm);
-        ownWorker = new OwnWorkerReport(core);
-        invoke = new InvokeMessage(core);
         roundTrip = new RoundTrip(core.settings.resendNs(), core.settings.resendMaxNs());
     }
 
@@ -428,7 +437,7 @@ final class RequestSender {
         if (slot.invokeLeft && !repeats.enter(nowNs, slot)) {
             return;
         }
-        ownWorker.beforeRequest(nowNs);
+        tellOwnWorker(nowNs);
 
         if (!slot.invokeLeft) { // a resend keeps these flags even if the feature level changes
             slot.outlivesClient =
@@ -443,7 +452,7 @@ final class RequestSender {
 
         // Record this even if the send fails: a deposed leader accepts nothing.
         core.session.asked(nowNs);
-        if (!core.ask(invoke.encode(slot))) {
+        if (!core.ask(encodeInvoke(slot))) {
             stuck = true;
             return;
         }
@@ -525,5 +534,65 @@ final class RequestSender {
     private void armLog(final long nowNs, final RequestSlot slot, final long delayNs) {
         slot.logAtNs = nowNs + core.jitter.around(delayNs);
         core.alarm.at(slot.logAtNs);
+    }
+
+    // ---- messages
+
+    /**
+     * Writes an Invoke into the shared buffer, or an InvokeWith for a home or a tenant ID, and
+     * returns its length without the header.
+     */
+    int encodeInvoke(final RequestSlot slot) {
+        final InvokeRequest request = slot.call.request;
+        invoke.wrapAndApplyHeader(core.buffer, 0, core.header)
+                .clientId(core.session.clientId)
+                .sequence(slot.sequence)
+                .functionId(slot.call.functionId)
+                .deadlineNs(slot.deadlineNs)
+                .requestSlot(slot.index);
+        request.writeTo(invoke);
+        invoke.flags()
+                .previousEnded(slot.previousEnded && slot.sequence > 1)
+                .outlivesClient(slot.outlivesClient)
+                .holdsCalls(slot.holdsCalls)
+                .followsAdvice(slot.followsAdvice)
+                .mayStand(slot.mayStand)
+                .inBackground(slot.isInBackground)
+                .mayBook(slot.mayBook);
+        if (slot.home == null && !request.hasTenantId()) {
+            return invoke.encodedLength();
+        }
+        // InvokeWith begins with the fields that are in the buffer already.
+        extended.wrapAndApplyHeader(core.buffer, 0, core.header)
+                .homeId(slot.home == null ? 0 : slot.home.sandboxId)
+                .tenantIdHigh(0)
+                .tenantIdLow(0);
+        if (request.hasTenantId()) {
+            TenantIds.write(request.attributes().tenantId(), extended);
+        }
+        return extended.encodedLength();
+    }
+
+    /**
+     * Tells which worker shares this process (rule 71), if that is due. It must precede the request
+     * that it should affect.
+     */
+    void tellOwnWorker(final long nowNs) {
+        final long workerId = core.output.ownWorkerId();
+        final long clientId = core.session.clientId;
+        if (workerId == 0
+                || !core.session.knowsOwnWorkers()
+                || workerId == toldWorkerId && clientId == toldClientId && nowNs < tellAgainNs) {
+            return;
+        }
+        ownWorker
+                .wrapAndApplyHeader(core.buffer, 0, core.header)
+                .clientId(clientId)
+                .workerId(workerId);
+        if (core.tell(ownWorker.encodedLength())) {
+            toldClientId = clientId;
+            toldWorkerId = workerId;
+            tellAgainNs = nowNs + OWN_WORKER_REPEAT_NS;
+        }
     }
 }

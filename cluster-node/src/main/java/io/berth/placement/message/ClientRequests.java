@@ -106,7 +106,7 @@ public final class ClientRequests {
             digest.add(sessionId).add(principalHash).add(nonceHigh).add(nonceLow).add(clientId);
             digest.add(secretHigh).add(secretLow).add(highestTokenSeen).add(cellEpochSeen);
             digest.add(slotsWanted);
-            if (log.core.hellos.refuses(
+            if (log.core.epochs.refusesHello(
                     sessionId, nonceHigh, nonceLow, cellEpochSeen, highestTokenSeen, false)) {
                 return;
             }
@@ -234,7 +234,7 @@ public final class ClientRequests {
             log.begin(68, timestampNs).add(sessionId).add(clientId).add(calls);
             final int client = log.core.clientSessions.current(sessionId, clientId);
             if (client != NONE) {
-                log.core.bookingQueries.held(client, calls);
+                log.core.invocationQueries.recordHeldCalls(client, calls);
             }
         }
     }

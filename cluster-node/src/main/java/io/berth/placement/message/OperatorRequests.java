@@ -173,7 +173,7 @@ public final class OperatorRequests {
             log.begin(12, timestampNs).add(sessionId).add(correlationId);
             final StatusReply answer = new StatusReply();
             answer.status = log.core.operators.status(log.count() - 1, log.digestBefore());
-            answer.preface = log.core.bookingQueries.ofCell();
+            answer.preface = log.core.invocationQueries.bookingsOfCell();
             log.core.operators.send(answer, sessionId, correlationId);
         }
     }
@@ -250,7 +250,7 @@ public final class OperatorRequests {
                         correlationId,
                         0,
                         0,
-                        log.core.isolation.set(tenant, requiresMicroVms));
+                        log.core.functionService.requireMicroVms(tenant, requiresMicroVms));
             }
         }
     }
@@ -262,7 +262,7 @@ public final class OperatorRequests {
         public void apply(final long timestampNs, final LogEntries log) {
             log.begin(67, timestampNs).add(sessionId).add(correlationId).add(leaseNs);
             if (!log.core.epochs.refuses(sessionId, correlationId)) {
-                final RejectReason reason = log.core.leases.set(leaseNs);
+                final RejectReason reason = log.core.workerSessions.setLease(leaseNs);
                 log.core.operators.answer(sessionId, correlationId, 0, 0, reason);
             }
         }
@@ -370,7 +370,7 @@ public final class OperatorRequests {
         @Override
         public void apply(final long timestampNs, final LogEntries log) {
             log.begin(69, timestampNs).add(sessionId).add(correlationId).add(cursor);
-            log.core.bookingQueries.listHeld(sessionId, correlationId, cursor);
+            log.core.invocationQueries.listHeld(sessionId, correlationId, cursor);
         }
     }
 

@@ -46,7 +46,7 @@ public final class VersionMessages {
         public void apply(final long timestampNs, final LogEntries log) {
             guard.addTo(log.begin(233, timestampNs)).add(action.value()).add(provisioned);
             add(log.digest, route).add(tenant).add(name).add(alias);
-            log.core.versionOperators.change(this);
+            log.core.versions.change(this);
         }
     }
 
@@ -91,7 +91,7 @@ public final class VersionMessages {
             if (isolatesTenantIds) {
                 log.digest.add(true);
             }
-            log.core.versionOperators.deploy(this);
+            log.core.versions.deploy(this);
         }
     }
 
@@ -103,7 +103,7 @@ public final class VersionMessages {
         public void apply(final long timestampNs, final LogEntries log) {
             log.begin(235, timestampNs).add(sessionId).add(correlationId).add(cursor);
             log.digest.add(tenant).add(name);
-            log.core.versionOperators.list(this);
+            log.core.versions.list(this);
         }
     }
 

@@ -261,7 +261,7 @@ public final class WorkerRequests {
             if (guestOverheadMb != 0) {
                 digest.add(guestOverheadMb);
             }
-            if (!log.core.hellos.refuses(
+            if (!log.core.epochs.refusesHello(
                     sessionId, nonceHigh, nonceLow, cellEpochSeen, highestTokenSeen, true)) {
                 log.core.workerSessions.hello(this);
             }

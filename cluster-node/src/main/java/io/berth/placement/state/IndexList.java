@@ -88,6 +88,9 @@ public final class IndexList {
     public void remove(final int owner, final int item) {
         final int previous = previous(item);
         final int next = next(item);
+        assert (previous == NONE ? first(owner) : next(previous)) == item
+                        && (next == NONE ? last(owner) : previous(next)) == item
+                : "the item is in this owner's list";
         if (previous == NONE) {
             owners.set(owner, headColumn, next);
         } else {

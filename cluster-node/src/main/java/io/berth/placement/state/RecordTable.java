@@ -132,6 +132,7 @@ public class RecordTable {
     }
 
     public final void free(final int index) {
+        assert isLive(index) : "a row is freed once";
         size--;
         if (generation(index) == ClusterIds.MAX_GENERATION) {
             status(index, RETIRED);

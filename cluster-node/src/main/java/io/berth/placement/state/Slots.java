@@ -161,6 +161,7 @@ public final class Slots {
     public int hold(final int sandbox, final int invocation, final long token) {
         final long before = heldBits(sandbox);
         final int slot = lowest(sandbox, ~before);
+        assert slot != NONE && isPossible(sandbox, numberOf(slot)) : "the sandbox has a free slot";
         sandboxes.set(sandbox, SandboxTable.HELD, 1);
         sandboxes.set(sandbox, SandboxTable.TOKEN, token);
         if (sandboxes.isShared(sandbox)) {

@@ -1,10 +1,10 @@
 package io.berth.placement.view;
 
 import io.berth.placement.FunctionService;
-import io.berth.placement.Leases;
 import io.berth.placement.LogEntries;
 import io.berth.placement.PlacementCore;
 import io.berth.placement.ProvisionedConcurrency;
+import io.berth.placement.WorkerSessions;
 import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
@@ -28,7 +28,7 @@ public final class ClusterDirectory {
 
     private final LogEntries entries;
     private final PlacementState state;
-    private final Leases leases;
+    private final WorkerSessions workerSessions;
     private final FunctionService functionService;
     private final ProvisionedConcurrency provisioned;
 
@@ -70,7 +70,7 @@ public final class ClusterDirectory {
     ClusterDirectory(final PlacementCore core, final LogEntries entries) {
         this.entries = entries;
         state = core.state;
-        leases = core.leases;
+        workerSessions = core.workerSessions;
         functionService = core.functionService;
         provisioned = core.provisioned;
     }
@@ -224,7 +224,7 @@ public final class ClusterDirectory {
                                 longestNs, state.functions.get(function, FunctionTable.TIMEOUT_NS));
             }
         }
-        return longestNs + leases.leaseNs();
+        return longestNs + workerSessions.leaseNs();
     }
 
     public boolean hasTenant(final String tenantName) {

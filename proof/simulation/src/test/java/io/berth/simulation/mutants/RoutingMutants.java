@@ -39,7 +39,7 @@ final class RoutingMutants {
                     ofHeart(
                             "chooses the busiest server",
                             "72",
-                            "ServerChoice",
+                            "Servers",
                             "return difference < 0",
                             "return difference > 0",
                             "least busy server",

@@ -32,7 +32,7 @@ final class SharingMutants {
                     ofHeart(
                             "shared: starts a sandbox for each call",
                             "52",
-                            "SandboxDemand",
+                            "ColdStarts",
                             "(calls + each - 1) / each",
                             "calls",
                             "more starts in flight",
