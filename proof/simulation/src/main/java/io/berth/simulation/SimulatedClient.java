@@ -318,7 +318,8 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
 
     @Override
     public int versionOf(final Placement placement) {
-        return Math.min(schemaVersion, world.workerAt(placement.endpoint).schemaVersion());
+        final SimulatedWorker worker = world.workerAt(placement.endpoint);
+        return worker.statesVersion ? Math.min(schemaVersion, worker.schemaVersion()) : 2;
     }
 
     @Override

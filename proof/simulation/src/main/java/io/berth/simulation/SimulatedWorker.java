@@ -59,6 +59,9 @@ public final class SimulatedWorker extends SimulatedProcess implements WorkerOut
     private boolean retired;
     private long retiredIncarnation;
 
+    /** If false, its clients know only the version that a connection shows before a response. */
+    boolean statesVersion = true;
+
     /**
      * @param name the unique name of the process.
      * @param registeredName the name that the worker sends in its Hello.

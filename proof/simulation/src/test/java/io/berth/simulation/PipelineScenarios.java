@@ -28,7 +28,9 @@ final class PipelineScenarios {
     static final Map<String, Consumer<PipelineScenarios>> ALL = new TreeMap<>();
 
     static {
-        add("a pipeline beside a worker that takes no successors", PipelineScenarios::olderWorker);
+        add(
+                "a pipeline beside a worker that takes no successors",
+                PipelineScenarios::workerWithoutVersion);
         add("a slow run in a pipeline", PipelineScenarios::slowRun);
         add("a timeout in a pipeline", PipelineScenarios::timeout);
         add("cancellations in a pipeline", PipelineScenarios::cancellations);
@@ -114,11 +116,11 @@ final class PipelineScenarios {
                 Workload.as(SandboxKind.PROCESS, Scenario.settings(SLOTS, timeoutNs)));
     }
 
-    private void olderWorker() {
+    private void workerWithoutVersion() {
         final long pipelined = scene.runsOf(scene.worker(0), 300 * MS);
         scene.expectAllRan();
         scene.pass(6 * SECOND);
-        scene.worker(0).schemaVersion = 3;
+        scene.worker(0).statesVersion = false;
         scene.keepBusy(0, FUNCTION, CALLERS, 200 * MS);
         final long plain = scene.runsOf(scene.worker(0), 300 * MS);
         expect(

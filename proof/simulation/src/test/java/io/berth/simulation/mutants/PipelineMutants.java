@@ -121,7 +121,7 @@ final class PipelineMutants {
                             "Pipelines",
                             "< QUEUES_VERSION",
                             "< 0",
-                            "reads only up to",
+                            "runs with a pipeline and",
                             judged("a pipeline beside a worker that takes no successors")),
                     ofClient(
                             "gives up the successor of a refused run",
