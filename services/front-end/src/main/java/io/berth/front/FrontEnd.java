@@ -174,17 +174,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                                         catalog, directory, invoker, cell::anyNode, log));
         routes = routes(notes);
         server = new HttpServer(routes, gate(), settings.limits(), log, process.loops());
-        server.countIn(figures);
-        server.serveOnly(settings.users());
-        server.trust(settings.proxies());
-        server.forEachLoop(loop -> EpollLoop.offer(cell.calls().dutyCycle(), loop));
-        if (settings.isHttps()) {
-            server.requireTls(certificates::select);
-        }
-        if (accessLog != null) {
-            server.logTo(accessLog);
-            accessLog.start();
-        }
+        configureServer();
         warmUp =
                 CallWarmUp.start(
                         settings.warmUp(),
@@ -200,6 +190,20 @@ public final class FrontEnd implements Monitored, AutoCloseable {
             rotation =
                     new RotationWatch(
                             nodes(), "", settings.keyFile(), certificates::hasOutdated, log);
+        }
+    }
+
+    private void configureServer() {
+        server.countIn(figures);
+        server.serveOnly(settings.users());
+        server.trust(settings.proxies());
+        server.forEachLoop(loop -> EpollLoop.offer(cell.calls().dutyCycle(), loop));
+        if (settings.isHttps()) {
+            server.requireTls(certificates::select);
+        }
+        if (accessLog != null) {
+            server.logTo(accessLog);
+            accessLog.start();
         }
     }
 
