@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 /** The Debian package, unpacked in a directory, and the programs that a test runs beside it. */
 final class Installation implements AutoCloseable {
     static final Path DEB = Path.of(System.getProperty("deb"));
-    static final Duration LIMIT = Duration.ofMinutes(3);
+    static final Path BALANCER_DEB = Path.of(System.getProperty("balancer.deb")).normalize();
+static final Duration LIMIT = Duration.ofMinutes(3);
 
     private final Path directory;
     private final List<Process> started = new ArrayList<>();

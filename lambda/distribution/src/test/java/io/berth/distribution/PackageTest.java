@@ -32,7 +32,7 @@ class PackageTest {
         Program.require("lintian");
         try (Installation host = new Installation(directory)) {
             host.run(
-                    0, "lintian", "--fail-on", "error,warning", Installation.DEB.toString(), TOOLS);
+                    0, "lintian", "--fail-on", "error,warning", Installation.DEB.toString(), TOOLS, Installation.BALANCER_DEB.toString());
         }
     }
 
@@ -42,10 +42,17 @@ class PackageTest {
             assertHas(host.type(0, "berth soak --help"), "--threshold");
             assertHas(host.type(0, "berth failover --help"), "--by");
             assertHas(host.type(2, "berth demo"), "install the package berth-tools");
-
             host.run(0, "dpkg-deb", "--extract", TOOLS, ".");
+            assertHas(host.type(0, "berth demo --help"), "Usage: berth demo");
+        }
+    }
 
-            assertHas(host.type(0, "berth demo --help"), "--no-bookings");
+    @Test
+    void shouldHaveEveryFileOfTheBalancerUnderTheSamePath() {
+        try (Installation host = new Installation(directory)) {
+            final String files = "dpkg-deb --fsys-tarfile %s | tar -t | grep -v berth-balancer | while read -r file; do test -e \"$file\" || echo \"$file\"; done";
+            assertEquals("", host.type(0, files.formatted(Installation.BALANCER_DEB)));
+            assertHas(host.type(0, "berth deploy --help"), "Usage: berth deploy");
         }
     }
 

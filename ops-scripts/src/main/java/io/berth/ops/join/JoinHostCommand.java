@@ -1,5 +1,7 @@
 package io.berth.ops.join;
 
+import io.berth.ops.install.EventStoreTools;
+import io.berth.control.EventStoreAddress;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.authority.MasterKey;
@@ -45,7 +47,8 @@ import picocli.CommandLine.Parameters;
             "Run it as root, unless the token is an operator's. After a failure you can repeat it, which spends no further use of the token."
         })
 public final class JoinHostCommand extends HostCommand {
-    private static final int MAX_TOKEN_BYTES = 8 << 10;
+    private static final int PROBE_MS = 2_000;
+private static final int MAX_TOKEN_BYTES = 8 << 10;
 
     @Parameters(
             arity = "0..1",
@@ -99,6 +102,7 @@ public final class JoinHostCommand extends HostCommand {
         }
         if (roles.contains(HostRole.NODE)) {
             RestoreOptions.requireNoOtherData(offer.restore());
+if (EventStoreTools.INSTALLED.isEmpty()) { requireNoEventStore(); }
         }
         servesPublic |= offer.servesPublic();
         final HostSetup setup =
@@ -126,8 +130,17 @@ public final class JoinHostCommand extends HostCommand {
         requireNothingLeftBehind();
     }
 
-    /**
-     * Only a rotation ends what the old disk holds, and that needs the new node to have caught up.
+    /** The store has a member on each node's host, and would silently lose one. */
+private void requireNoEventStore() {
+final byte[] fingerprint = HexFormat.of().parseHex(token.fingerprint());
+for (final String node : IngressEndpoints.addresses(token.ingress())) {
+try { ControlChannel.pinned(node, fingerprint).ask(EventStoreAddress.PATH, null, PROBE_MS); }
+catch (final IOException none) { continue; // That node knows of no store, or is not running.
+}
+throw new UserError(Errors.needsPlatform("a node of a cluster with an event store"));
+} }
+
+/** Only a rotation ends what the old disk holds, and that needs the new node to have caught up.
      */
     void requireNothingLeftBehind() {
         if (replace != null && !keepsCertificates) {
