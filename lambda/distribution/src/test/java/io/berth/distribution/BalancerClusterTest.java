@@ -1,5 +1,10 @@
 package io.berth.distribution;
 
+import static io.berth.distribution.InstalledHosts.SET_UP;
+import static io.berth.distribution.InstalledHosts.TOKEN;
+import static io.berth.testing.Texts.assertFinds;
+import static io.berth.testing.Texts.find;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,10 +12,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import static io.berth.distribution.InstalledHosts.SET_UP;
-import static io.berth.distribution.InstalledHosts.TOKEN;
-import static io.berth.testing.Texts.assertFinds;
-import static io.berth.testing.Texts.find;
 
 /** The life of a cluster whose hosts have only the package berth-balancer, until one gets berth. */
 @Tag("long")
@@ -37,7 +38,8 @@ class BalancerClusterTest {
             operator.await(request(2), "Directory listing");
 
             final String leader = operator.run("berth cluster status --json");
-            cluster.server(1 + Integer.parseInt(find(leader, "(?<=\"leader\" : )\\d"))).run("kill -KILL $(pgrep -P $(cat /run/berth-node.pid))");
+            cluster.server(1 + Integer.parseInt(find(leader, "(?<=\"leader\" : )\\d")))
+                    .run("kill -KILL $(pgrep -P $(cat /run/berth-node.pid))");
             operator.await(request(3), "Directory listing");
             operator.await("berth cluster status && echo sound", "sound");
 
@@ -48,7 +50,10 @@ class BalancerClusterTest {
             operator.run("berth cluster backup --to backup");
             final String masterKey = cluster.server(1).run("cat /etc/berth/master.key");
             operator.run("cat >master.key <<'END'\n" + masterKey + "END\nrm -r .config/berth");
-            operator.run(INIT + " --hosts 10.0.0.4 --from backup --master-key master.key --revoke-keys none" + DOMAIN);
+            operator.run(
+                    INIT
+                            + " --hosts 10.0.0.4 --from backup --master-key master.key --revoke-keys none"
+                            + DOMAIN);
             operator.await(request(4), "Directory listing");
         }
     }
@@ -73,15 +78,23 @@ class BalancerClusterTest {
             assertFinds(first.run("berth cluster status"), "event store members: 0 leader");
 
             final String join = find(first.run("berth token create --role node"), TOKEN);
-            assertFinds(lean.run(2, join + " --replace 10.0.0.1"), "event store needs the Lambda platform");
-            first.run("berth cluster backup --to backup; cp /etc/berth/master.key .; tar cf backup.tar backup master.key");
+            assertFinds(
+                    lean.run(2, join + " --replace 10.0.0.1"),
+                    "event store needs the Lambda platform");
+            first.run(
+                    "berth cluster backup --to backup; cp /etc/berth/master.key .; tar cf backup.tar backup master.key");
             Files.copy(first.home().resolve("backup.tar"), lean.home().resolve("backup.tar"));
-            assertFinds(lean.run(2, "tar xf backup.tar; berth init --hosts 10.0.0.2 --from backup --master-key master.key --revoke-keys none"), "in this backup needs the Lambda platform");
+            assertFinds(
+                    lean.run(
+                            2,
+                            "tar xf backup.tar; berth init --hosts 10.0.0.2 --from backup --master-key master.key --revoke-keys none"),
+                    "in this backup needs the Lambda platform");
             lean.run(2, "ls /etc/berth/node.properties");
         }
     }
 
     private static String request(final int server) {
-        return "curl -sS --cacert .config/berth/ca/*.crt --connect-to ::10.0.0.%s: https://api.default.apps.example.com:9000/".formatted(server);
+        return "curl -sS --cacert .config/berth/ca/*.crt --connect-to ::10.0.0.%s: https://api.default.apps.example.com:9000/"
+                .formatted(server);
     }
 }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 final class Installation implements AutoCloseable {
     static final Path DEB = Path.of(System.getProperty("deb"));
     static final Path BALANCER_DEB = Path.of(System.getProperty("balancer.deb")).normalize();
-static final Duration LIMIT = Duration.ofMinutes(3);
+    static final Duration LIMIT = Duration.ofMinutes(3);
 
     private final Path directory;
     private final List<Process> started = new ArrayList<>();

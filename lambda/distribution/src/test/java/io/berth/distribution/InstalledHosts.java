@@ -22,9 +22,11 @@ final class InstalledHosts implements AutoCloseable {
     private final List<TestHost> hosts = new ArrayList<>();
     private String accessKey;
 
-    InstalledHosts(final Path directory, final int servers) throws IOException { this(directory, servers, Installation.DEB); }
+    InstalledHosts(final Path directory, final int servers) throws IOException {
+        this(directory, servers, Installation.DEB);
+    }
 
-InstalledHosts(final Path directory, final int servers, final Path deb) throws IOException {
+    InstalledHosts(final Path directory, final int servers, final Path deb) throws IOException {
         Program.require("pgrep");
         try {
             while (hosts.size() <= servers) {

@@ -32,7 +32,13 @@ class PackageTest {
         Program.require("lintian");
         try (Installation host = new Installation(directory)) {
             host.run(
-                    0, "lintian", "--fail-on", "error,warning", Installation.DEB.toString(), TOOLS, Installation.BALANCER_DEB.toString());
+                    0,
+                    "lintian",
+                    "--fail-on",
+                    "error,warning",
+                    Installation.DEB.toString(),
+                    TOOLS,
+                    Installation.BALANCER_DEB.toString());
         }
     }
 
@@ -50,7 +56,8 @@ class PackageTest {
     @Test
     void shouldHaveEveryFileOfTheBalancerUnderTheSamePath() {
         try (Installation host = new Installation(directory)) {
-            final String files = "dpkg-deb --fsys-tarfile %s | tar -t | grep -v berth-balancer | while read -r file; do test -e \"$file\" || echo \"$file\"; done";
+            final String files =
+                    "dpkg-deb --fsys-tarfile %s | tar -t | grep -v berth-balancer | while read -r file; do test -e \"$file\" || echo \"$file\"; done";
             assertEquals("", host.type(0, files.formatted(Installation.BALANCER_DEB)));
             assertHas(host.type(0, "berth deploy --help"), "Usage: berth deploy");
         }

@@ -30,10 +30,12 @@ final class TestHost implements AutoCloseable {
     private final long pid;
 
     /** Creates a host whose commands and services all start with this umask. */
-    TestHost(final Path directory, final String umask) throws IOException { this(directory, umask, Installation.DEB); }
+    TestHost(final Path directory, final String umask) throws IOException {
+        this(directory, umask, Installation.DEB);
+    }
 
-/** {@code deb} is the package that {@link #install} installs. */
-TestHost(final Path directory, final String umask, final Path deb) throws IOException {
+    /** {@code deb} is the package that {@link #install} installs. */
+    TestHost(final Path directory, final String umask, final Path deb) throws IOException {
         Program.requireAll(
                 "unshare", "nsenter", "setpriv", "ip", "dpkg", "adduser", "curl", "bwrap",
                 "python3");
@@ -47,7 +49,9 @@ TestHost(final Path directory, final String umask, final Path deb) throws IOExce
         holder =
                 Program.of(
                                 "unshare --net --mount --pid --fork --kill-child --mount-proc sh src/test/resources/host.sh",
-                                directory, deb).builder()
+                                directory,
+                                deb)
+                        .builder()
                         .redirectErrorStream(true)
                         .start();
         final String first = holder.inputReader().readLine();

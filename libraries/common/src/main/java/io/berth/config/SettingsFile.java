@@ -3,8 +3,10 @@ package io.berth.config;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,24 +61,38 @@ public final class SettingsFile {
         return values;
     }
 
-    /** Replaces a setting, or removes it if the value is null. The value must need no escaping. */
+    /** Replaces a setting, or removes it if the value is null. */
     public static void set(final Path path, final String key, final String value)
             throws IOException {
+        set(path, Collections.singletonMap(key, value));
+    }
+
+    /** Does so for several settings at once, keeps all other lines, and creates a missing file. */
+    public static void set(final Path path, final Map<String, String> settings) throws IOException {
         final List<String> kept = new ArrayList<>();
         boolean continues = false;
-        for (final String line : TextFile.lines(path, Integer.MAX_VALUE)) {
+        for (final String line :
+                Files.exists(path) ? TextFile.lines(path, Integer.MAX_VALUE) : List.<String>of()) {
             final boolean isOfKey =
                     continues && !isSetting(line)
-                            || line.strip().split("[=:\\s]", 2)[0].equals(key);
+                            || settings.containsKey(line.strip().split("[=:\\s]", 2)[0]);
             continues = isOfKey && endsOpen(line.strip());
             if (!isOfKey) {
                 kept.add(line);
             }
         }
-        if (value != null) {
-            kept.add(key + '=' + value);
-        }
+        settings.forEach(
+                (key, value) -> {
+                    if (value != null) {
+                        kept.add(line(key, value));
+                    }
+                });
         DurableFiles.write(path, kept);
+    }
+
+    /** Returns a setting as a line of a file. */
+    public static String line(final String key, final String value) {
+        return key + '=' + value.replace("\\", "\\\\");
     }
 
     /** Returns the entries by key, in file order. */

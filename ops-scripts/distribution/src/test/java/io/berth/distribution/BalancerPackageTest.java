@@ -1,5 +1,8 @@
 package io.berth.distribution;
 
+import static io.berth.testing.Texts.assertLacks;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.berth.testing.Output;
 import io.berth.testing.Program;
 import java.io.IOException;
@@ -10,8 +13,6 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static io.berth.testing.Texts.assertLacks;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The archive and the Debian package of the balancer alone. */
 @Tag("long")
@@ -27,14 +28,26 @@ class BalancerPackageTest {
     @Test
     void shouldBeSmallAndHoldNoneOfThePlatform() throws IOException {
         assertTrue(Files.size(ARCHIVE) <= MAX_BYTES, Files.size(ARCHIVE) + " bytes");
-        assertLacks(Program.of("tar -tzf", ARCHIVE).ok(), "lib/lambda-", "lib/aws-lambda", "lib/event-", "lib/rocksdb", "lib/kafka", "berth-events.service");
+        assertLacks(
+                Program.of("tar -tzf", ARCHIVE).ok(),
+                "lib/lambda-",
+                "lib/aws-lambda",
+                "lib/event-",
+                "lib/rocksdb",
+                "lib/kafka",
+                "berth-events.service");
     }
 
     @Test
     void shouldRunALocalClusterWithoutAnEventStore() {
         Program.of("tar --strip-components=1 -xzf", ARCHIVE).in(directory).ok();
         try {
-            assertLacks(run("bin/berth cluster start --nodes 1 --workers 1 --warm-up 0s").exits(0).text(), "event", "warning");
+            assertLacks(
+                    run("bin/berth cluster start --nodes 1 --workers 1 --warm-up 0s")
+                            .exits(0)
+                            .text(),
+                    "event",
+                    "warning");
             run("bin/berth functions create probe").ok();
             run("bin/berth functions set probe --reserved 2").ok();
             run("bin/berth invoke probe").ok();
@@ -51,15 +64,25 @@ class BalancerPackageTest {
         Program.require("dpkg-deb");
         Program.of("dpkg-deb --extract", DEB, directory).ok();
 
-        final String help = run("usr/bin/berth --help").exits(0).has("  servers ", "  soak ", "  failover ").out();
+        final String help =
+                run("usr/bin/berth --help")
+                        .exits(0)
+                        .has("  servers ", "  soak ", "  failover ")
+                        .out();
 
         assertLacks(help, "  deploy ", "  events ");
-        for (final String line : List.of("berth deploy", "berth-service events", "berth-service tmp")) {
+        for (final String line :
+                List.of("berth deploy", "berth-service events", "berth-service tmp")) {
             run("usr/bin/" + line).failsInOneLine(2, "install the package 'berth'");
         }
     }
 
     private Output run(final String line) {
-        return Program.of("env " + line).in(directory).variable("HOME", directory).variable("BERTH_JAVA_HOME", System.getProperty("java.home")).within(Duration.ofMinutes(3)).run();
+        return Program.of("env " + line)
+                .in(directory)
+                .variable("HOME", directory)
+                .variable("BERTH_JAVA_HOME", System.getProperty("java.home"))
+                .within(Duration.ofMinutes(3))
+                .run();
     }
 }

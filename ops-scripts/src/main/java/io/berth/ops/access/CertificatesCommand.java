@@ -70,7 +70,6 @@ public final class CertificatesCommand {
             check();
             final ClusterHandle handle = connection.nodes().handle();
             try (AdminSession cluster = connection.connect()) {
-                cluster.requireLevel(AcmeAccount.FEATURE_LEVEL, "an ACME server");
                 writeJson(
                         use(
                                 new AnyNode(handle.ingress(), handle::identity),

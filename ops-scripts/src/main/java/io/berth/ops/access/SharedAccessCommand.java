@@ -3,7 +3,6 @@ package io.berth.ops.access;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.catalog.Catalog;
 import io.berth.catalog.TenantDocuments;
-import io.berth.client.AdminClient;
 import io.berth.client.ClusterHandle;
 import io.berth.control.AnyNode;
 import io.berth.errors.Errors;
@@ -70,10 +69,7 @@ abstract class SharedAccessCommand extends ReportingCommand {
         // This finds the leader even if the options name only another node.
         cluster = connection.nodes().handle();
         try (AdminSession session = connection.connect()) {
-            if (session.ask(AdminClient::featureLevel) < AccessCatalog.FEATURE_LEVEL) {
-                throw new Failure(
-                        "access keys and hosts in the cluster need feature level 4: see 'berth cluster status'");
-            }
+
             final Catalog all = session.catalog(output::warn);
             catalog = new AccessCatalog(all.storage);
             documents = new TenantDocuments(all.storage);

@@ -30,8 +30,6 @@ import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.RejectReason;
-import io.berth.schemas.protocol.SandboxKind;
-import io.berth.wire.CodeContent;
 import io.berth.wire.KeyOrder;
 import io.berth.wire.Qualifier;
 import java.time.Duration;
@@ -88,7 +86,7 @@ public class AdminSession implements Admin, AutoCloseable {
         return new SiteCatalog(catalog(warnings).storage, false);
     }
 
-    /** Splits {@code NAME:QUALIFIER}, unless a function of release 0.1 has that whole name. */
+    /** Splits {@code NAME:QUALIFIER}, unless a function has that whole name. */
     public FunctionName nameOf(final String tenant, final String name) {
         final FunctionVersions owner = ownerOf(tenant, name);
         return owner == null
@@ -112,7 +110,7 @@ public class AdminSession implements Admin, AutoCloseable {
         checkNoVersion(settings);
         return order(
                         "create function " + settings.tenant() + "/" + settings.name(),
-                        () -> client.createFunction(known(settings)))
+                        () -> client.createFunction(settings))
                 .version();
     }
 
@@ -127,13 +125,6 @@ public class AdminSession implements Admin, AutoCloseable {
         order(
                 "set bookings of " + tenant + "/" + name,
                 () -> client.setBookings(tenant, name, mode));
-    }
-
-    /** Rejects the option if the cluster is below feature level 2, which introduced bookings. */
-    public void checkBookings(final String option) {
-        if (!asking("get the status", client::knowsBookings)) {
-            throw new Failure(option + " needs feature level 2: see berth cluster status");
-        }
     }
 
     /** Throws if the cluster's feature level is below the one that a feature needs. */
@@ -160,9 +151,8 @@ public class AdminSession implements Admin, AutoCloseable {
                 colon < 1 || name.endsWith(Qualifier.LATEST)
                         ? null
                         : findFunction(tenant, name.substring(0, colon));
-        if (base == null
-                || base.bookings() == null
-                || ownerOf(tenant, base.settings().name()) != null) {
+        if (base == null || ownerOf(tenant, base.settings().name()) != null) {
+
             return null;
         }
         final FunctionVersions read = versions(tenant, base.settings().name());
@@ -424,19 +414,6 @@ public class AdminSession implements Admin, AutoCloseable {
     @Override
     public void close() {
         client.close();
-    }
-
-    /**
-     * Removes the jar's digest from the code reference below feature level 2. A leader of release
-     * 0.1 would pass it on, and workers of that release would read it as part of the class name.
-     */
-    private FunctionSettings known(final FunctionSettings settings) {
-        if (settings.kind() != SandboxKind.HANDLER
-                || CodeContent.in(settings.code()).isEmpty()
-                || client.policy().storage() != null) {
-            return settings;
-        }
-        return settings.with(s -> s.code = CodeContent.without(s.code));
     }
 
     /** Sends a request and throws if the cluster rejects it. */

@@ -73,7 +73,6 @@ public final class BackupsCommand {
         protected final void execute() {
             check();
             try (AdminSession cluster = connection.connect()) {
-                cluster.requireLevel(BackupPlan.FEATURE_LEVEL, "sending backups");
                 writeJson(use(new TenantDocuments(cluster.catalog(output::warn).storage)));
             } catch (final IOException ex) {
                 throw new Failure(Errors.reason(ex), ex);

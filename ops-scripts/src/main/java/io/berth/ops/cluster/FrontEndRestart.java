@@ -48,9 +48,7 @@ final class FrontEndRestart {
             if (one.connected()) {
                 all.restart(one.toString(), isAlone, () -> restart(one));
             } else {
-                all.leaveOut(
-                        one.toString(),
-                        "it is down, cut off or of release 0.3; restart it on its host");
+                all.leaveOut(one.toString(), "it is down or cut off; restart it on its host");
             }
         }
     }

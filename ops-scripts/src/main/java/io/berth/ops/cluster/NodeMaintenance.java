@@ -1,6 +1,5 @@
 package io.berth.ops.cluster;
 
-import io.berth.control.ControlException;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.node.control.ControlClient;
@@ -23,16 +22,6 @@ public final class NodeMaintenance {
 
     /** The nodes' control services, which a local cluster has too. */
     private RemoteCluster services;
-
-    /** The cluster has a node of a release that cannot hand over the leadership. */
-    private static final class OlderNode extends Failure {
-        OlderNode(final int node) {
-            super(
-                    "node "
-                            + node
-                            + " runs a release before 0.5, which cannot hand over the leadership: upgrade all nodes");
-        }
-    }
 
     public NodeMaintenance(final ClusterNodes cluster, final Consumer<String> progress) {
         this.cluster = cluster;
@@ -140,11 +129,7 @@ public final class NodeMaintenance {
                             + "; start it on its host, with 'systemctl start berth-node'");
         }
         if (view.isLeader()) {
-            try {
-                stepDown(null);
-            } catch (final OlderNode older) {
-                progress.accept("the leader does not step down first: " + older.getMessage());
-            }
+            stepDown(null);
             quorum().requireWithout(node, "restart node " + node);
         }
         final Map<String, Object> report =
@@ -183,14 +168,9 @@ public final class NodeMaintenance {
             services.node(asked).client().stepDown(quorum.leader().term(), successor);
         } catch (final IOException ex) {
             withdrawPreferences(quorum);
-            throw ControlException.is(ex, ControlException.NOT_FOUND)
-                    ? new OlderNode(asked)
-                    : new Failure(
-                            "the leadership was not handed over: node "
-                                    + asked
-                                    + ": "
-                                    + Errors.reason(ex),
-                            ex);
+            throw new Failure(
+                    "the leadership was not handed over: node " + asked + ": " + Errors.reason(ex),
+                    ex);
         }
     }
 

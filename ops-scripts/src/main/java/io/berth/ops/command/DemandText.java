@@ -43,7 +43,7 @@ final class DemandText {
                                     Response.class)
                             .demand();
         } catch (final IOException unavailable) {
-            // A caller's key may not ask, older nodes know no demand, and TCP may be closed.
+            // A caller's key may not ask, and TCP may be closed.
             return;
         }
         if (!demand.isEmpty()) {

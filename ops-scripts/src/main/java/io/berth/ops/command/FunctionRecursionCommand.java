@@ -42,7 +42,6 @@ final class FunctionRecursionCommand extends AdminCommand implements ChangesClus
     @Override
     Map<String, ?> ask(final AdminSession cell) {
         function.resolve(cell);
-        cell.checkBookings("the recursion setting");
         Checks.check(
                 cell.ownerOf(function.tenant(), function.name()) == null,
                 "the setting applies to all versions: give the function's name without a version or alias");

@@ -3,7 +3,6 @@ package io.berth.ops.command;
 import io.berth.client.AdminClient;
 import io.berth.client.FunctionSettings;
 import io.berth.errors.UserError;
-import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.MegabytesConverter;
 import io.berth.ops.output.Choices;
@@ -128,16 +127,6 @@ public final class FunctionSettingsOptions extends SettingOptions {
         return bookings == null
                 ? otherwise
                 : Choices.find(BookingMode.class, bookings).orElseThrow();
-    }
-
-    /** Throws, before any change, if an option needs a higher feature level. */
-    public void checkLevel(final AdminSession cell) {
-        if (bookings != null) {
-            cell.checkBookings("--bookings");
-        }
-        if (perSandbox(1) > 1) {
-            cell.checkBookings("--per-sandbox");
-        }
     }
 
     /** Returns the base settings with the given options applied. */

@@ -6,7 +6,6 @@ import io.berth.catalog.Change;
 import io.berth.catalog.FunctionLabels;
 import io.berth.catalog.ServerFunctions;
 import io.berth.catalog.TenantIsolationMode;
-import io.berth.client.AdminClient;
 import io.berth.client.DeployOptions;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
@@ -56,12 +55,14 @@ public final class FunctionUpdate {
                 false,
                 before ->
                         keepsCode && before != null
-                                ? withCodeOf(before.settings(), wanted)
+                                ? withCodeOf(before.settings(), wanted, given)
                                 : wanted);
     }
 
-    private FunctionSettings withCodeOf(
-            final FunctionSettings current, final FunctionSettings wanted) {
+    static FunctionSettings withCodeOf(
+            final FunctionSettings current,
+            final FunctionSettings wanted,
+            final FunctionSettingsOptions given) {
         if (ServerFunctions.hasServers(current)) {
             return given.laidOn(
                     ServerFunctions.defaults(
@@ -101,11 +102,10 @@ public final class FunctionUpdate {
                     return new Change.Deploy(
                             plan.apply(before.get()), options(before.get(), keepsOthers));
                 };
-        if (cell.ask(AdminClient::knowsBookings) && cell.ownerOf(tenant, name) == null) {
+        if (cell.ownerOf(tenant, name) == null) {
             catalog.change(new FunctionName(tenant, name), read -> deployment.get());
         } else {
-            // A published version, like any function at feature level 1, has no revision to
-            // compare.
+            // A published version has no revision to compare.
             final Change.Deploy deploy = deployment.get();
             if (!deploy.options().equals(DeployOptions.NONE)) {
                 throw new Failure(

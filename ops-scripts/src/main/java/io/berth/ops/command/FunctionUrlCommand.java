@@ -70,7 +70,6 @@ final class FunctionUrlCommand extends AdminCommand implements ChangesCluster {
     @Override
     Map<String, ?> ask(final AdminSession cell) {
         function.resolve(cell);
-        cell.checkBookings("a function URL");
         final FunctionName name = cell.nameOf(function.tenant(), function.name());
         cell.describeFunction(name.tenant(), name.name());
         final FunctionUrls urls = new FunctionUrls(connection, catalog(cell), name, endpoint);

@@ -116,7 +116,6 @@ public final class FunctionsCommand {
 
         @Override
         Map<String, ?> ask(final AdminSession cell) {
-            settings.checkLevel(cell);
             function.warnOfNewMeaning(cell, output);
             final Map<String, Object> report =
                     new FunctionUpdate(cell, settings, output)
@@ -165,7 +164,6 @@ public final class FunctionsCommand {
         }
 
         private FunctionSettings store(final AdminSession cell, final FunctionInfo before) {
-            settings.checkLevel(cell);
             try (FunctionCode.Prepared change =
                     code.prepare(
                             before.settings(),
@@ -290,20 +288,18 @@ public final class FunctionsCommand {
             if (found.bookings() != null && found.bookings().held() > 0) {
                 out.println(Reports.AS_LAST_TOLD);
             }
-            if (found.bookings() != null) {
-                try {
-                    if (ServerFunctions.hasServers(found.settings())) {
-                        out.printf("%nServers%n");
-                        report.put(
-                                "servers",
-                                new ServerList(cell, function.tenant(), function.name())
-                                        .show(out, "  "));
-                    }
-                    printVersionsAndUrls(cell);
-                    FunctionUses.add(cell, function.tenant(), function.name(), report, output);
-                } catch (final Failure ex) {
-                    output.tell("berth: " + ex.getMessage());
+            try {
+                if (ServerFunctions.hasServers(found.settings())) {
+                    out.printf("%nServers%n");
+                    report.put(
+                            "servers",
+                            new ServerList(cell, function.tenant(), function.name())
+                                    .show(out, "  "));
                 }
+                printVersionsAndUrls(cell);
+                FunctionUses.add(cell, function.tenant(), function.name(), report, output);
+            } catch (final Failure ex) {
+                output.tell("berth: " + ex.getMessage());
             }
             DemandText.add(connection.anyNode(), function.tenant(), function.name(), report, out);
             addActivity(report);
@@ -366,10 +362,10 @@ public final class FunctionsCommand {
             }
         }
 
-        /** Returns why calls are queued. Only leaders with bookings (feature level 2) are asked. */
+        /** Returns why calls are queued. */
         private static RejectReason waitCause(final AdminSession cell, final FunctionInfo found) {
             final List<ExplainedCall> calls =
-                    found.queued() == 0 || found.bookings() == null
+                    found.queued() == 0
                             ? null
                             : cell.explain(found.settings().tenant(), found.settings().name());
             return Stream.ofNullable(calls)

@@ -1,7 +1,6 @@
 package io.berth.ops.command;
 
 import io.berth.catalog.TenantDocuments;
-import io.berth.client.AdminClient;
 import io.berth.client.AdminKeys;
 import io.berth.client.transport.KeyFinder;
 import io.berth.config.IngressEndpoints;
@@ -106,7 +105,6 @@ final class KeyPairCommands {
 
     private static void setExpiry(
             final AdminSession cell, final String name, final PublicKey key, final Instant time) {
-        cell.requireLevel(KeyExpiries.FEATURE_LEVEL, "a key's expiry");
         try {
             KeyExpiries.set(
                     new TenantDocuments(cell.catalog(warning -> {}).storage), name, key, time);
@@ -202,9 +200,7 @@ final class KeyPairCommands {
         final Map<String, ?> ask(final AdminSession cell) {
             final AccessList list = cell.listKeys().list();
             final boolean isRequired = list.isRequired();
-            if (order().tenants().lines().anyMatch(Grant.ALL_TENANTS::equals)) {
-                cell.requireLevel(Grant.ALL_TENANTS_LEVEL, "--all-tenants");
-            }
+
             if (expires() != null) {
                 // The expiry comes first, so that no interruption leaves the key without one.
                 given(() -> order().applyTo(list));
@@ -425,9 +421,7 @@ final class KeyPairCommands {
         /** The list must also work where the nodes' TCP ports are closed. */
         private Map<String, Instant> expiries(final AdminSession cell) {
             try {
-                return cell.ask(AdminClient::featureLevel) < KeyExpiries.FEATURE_LEVEL
-                        ? Map.of()
-                        : KeyExpiries.read(new TenantDocuments(catalog(cell).storage));
+                return KeyExpiries.read(new TenantDocuments(catalog(cell).storage));
             } catch (final IOException ex) {
                 output.warn("cannot read when the keys expire: " + Errors.reason(ex));
                 return Map.of();

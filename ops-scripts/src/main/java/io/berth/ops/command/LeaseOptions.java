@@ -1,7 +1,6 @@
 package io.berth.ops.command;
 
 import io.berth.client.PolicyInfo;
-import io.berth.errors.Failure;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.DurationConverter;
 import io.berth.placement.OutagePolicy;
@@ -30,7 +29,7 @@ final class LeaseOptions extends SettingOptions {
     private Duration outage;
 
     /** Validates and returns the requested outage policy, or null if none is given. */
-    Duration wantedOutage(final PolicyInfo now) {
+    Duration wantedOutage() {
         if (outage == null) {
             return null;
         }
@@ -38,22 +37,16 @@ final class LeaseOptions extends SettingOptions {
                 !outage.isNegative()
                         && outage.compareTo(Duration.ofNanos(OutagePolicy.LONGEST_NS)) <= 0,
                 "--outage is 0s (off) to 1h");
-        if (now.outageNs() == null) {
-            throw new Failure("--outage needs feature level 4: see berth cluster status");
-        }
+
         return outage;
     }
 
-    /**
-     * Validates and returns the requested lease, if any. {@code now} is null below feature level 2.
-     */
+    /** Validates and returns the requested lease, if any. */
     Duration wanted(final PolicyInfo.Lease now) {
         if (lease == null) {
             return null;
         }
-        if (now == null) {
-            throw new Failure("--lease needs feature level 2: see berth cluster status");
-        }
+
         final Duration shortest = Duration.ofNanos(now.shortestNs());
         Checks.check(
                 lease.equals(shortest)

@@ -85,12 +85,13 @@ public final class PolicyCommand {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
             final PolicyInfo known = cell.policy();
-            if (payload.isGiven() && known.maxPayloadLength() == null) {
-                throw new Failure("--max-payload needs feature level 2: see berth cluster status");
+            if (lease.isGiven() || storage.isGiven()) {
+                // Only these read settings that a cluster which is still being upgraded may lack.
+                cell.requireLevel(5, "this setting");
             }
             // Validate everything first, so that an invalid option changes nothing.
             final Duration wantedLease = lease.wanted(known.lease());
-            final Duration wantedOutage = lease.wantedOutage(known);
+            final Duration wantedOutage = lease.wantedOutage();
             final StorageSettings wantedStorage =
                     storage.isGiven() ? storage.changed(known.storage()) : null;
             if (featureLevel != null) {

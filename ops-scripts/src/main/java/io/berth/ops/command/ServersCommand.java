@@ -80,7 +80,6 @@ public final class ServersCommand {
 
         @Override
         final Map<String, ?> ask(final AdminSession cell) {
-            cell.requireLevel(ServerLimits.LEVEL, "a function with servers");
             function.resolve(cell);
             return change(cell, new ServerList(cell, function.tenant(), function.name()));
         }
@@ -380,7 +379,6 @@ public final class ServersCommand {
 
         @Override
         Map<String, ?> ask(final AdminSession cell) {
-            cell.requireLevel(ServerLimits.LEVEL, "a function with servers");
             return Map.of("servers", select(cell).show(out, ""));
         }
 

@@ -1,7 +1,6 @@
 package io.berth.ops.command;
 
 import io.berth.client.StorageSettings;
-import io.berth.errors.Failure;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.DurationConverter;
 import io.berth.ops.cli.MegabytesConverter;
@@ -45,13 +44,9 @@ final class StorageOptions extends SettingOptions {
                 "--snapshot-interval is 1m to 168h");
     }
 
-    /** Applies the options to the current settings, which are null below feature level 2. */
+    /** Applies the options to the current settings. */
     StorageSettings changed(final StorageSettings now) {
-        if (now == null) {
-            throw new Failure(
-                    "--snapshot-log, --snapshot-interval and --keep-log need feature level 2: see"
-                            + " berth cluster status");
-        }
+
         return new StorageSettings(
                 snapshotLog == null ? now.snapshotLogBytes() : snapshotLog << 20,
                 ns(snapshotInterval, now.snapshotIntervalNs()),

@@ -160,7 +160,7 @@ public final class WorkerCommand {
     @Command(
             name = "repair",
             description = {
-                "Gives the worker's data directory to the user berth, if an earlier release left it to root.",
+                "Gives the worker's data directory to the user berth, if it belongs to root.",
                 "Run it as root. The Debian package runs it at each upgrade. A running worker needs no restart."
             })
     static final class RepairCommand extends WritingCommand {

@@ -1,7 +1,5 @@
 package io.berth.ops.join;
 
-import io.berth.ops.install.EventStoreTools;
-import io.berth.control.EventStoreAddress;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.authority.MasterKey;
@@ -9,12 +7,14 @@ import io.berth.config.IngressEndpoints;
 import io.berth.config.TextFile;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlException;
+import io.berth.control.EventStoreAddress;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.json.Json;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.InputFile;
+import io.berth.ops.install.EventStoreTools;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.setup.SetUpCommand;
 import io.berth.registry.join.Applicant;
@@ -48,7 +48,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class JoinHostCommand extends HostCommand {
     private static final int PROBE_MS = 2_000;
-private static final int MAX_TOKEN_BYTES = 8 << 10;
+    private static final int MAX_TOKEN_BYTES = 8 << 10;
 
     @Parameters(
             arity = "0..1",
@@ -102,7 +102,9 @@ private static final int MAX_TOKEN_BYTES = 8 << 10;
         }
         if (roles.contains(HostRole.NODE)) {
             RestoreOptions.requireNoOtherData(offer.restore());
-if (EventStoreTools.INSTALLED.isEmpty()) { requireNoEventStore(); }
+            if (EventStoreTools.INSTALLED.isEmpty()) {
+                requireNoEventStore();
+            }
         }
         servesPublic |= offer.servesPublic();
         final HostSetup setup =
@@ -131,16 +133,21 @@ if (EventStoreTools.INSTALLED.isEmpty()) { requireNoEventStore(); }
     }
 
     /** The store has a member on each node's host, and would silently lose one. */
-private void requireNoEventStore() {
-final byte[] fingerprint = HexFormat.of().parseHex(token.fingerprint());
-for (final String node : IngressEndpoints.addresses(token.ingress())) {
-try { ControlChannel.pinned(node, fingerprint).ask(EventStoreAddress.PATH, null, PROBE_MS); }
-catch (final IOException none) { continue; // That node knows of no store, or is not running.
-}
-throw new UserError(Errors.needsPlatform("a node of a cluster with an event store"));
-} }
+    private void requireNoEventStore() {
+        final byte[] fingerprint = HexFormat.of().parseHex(token.fingerprint());
+        for (final String node : IngressEndpoints.addresses(token.ingress())) {
+            try {
+                ControlChannel.pinned(node, fingerprint)
+                        .ask(EventStoreAddress.PATH, null, PROBE_MS);
+            } catch (final IOException none) {
+                continue; // That node knows of no store, or is not running.
+            }
+            throw new UserError(Errors.needsPlatform("a node of a cluster with an event store"));
+        }
+    }
 
-/** Only a rotation ends what the old disk holds, and that needs the new node to have caught up.
+    /**
+     * Only a rotation ends what the old disk holds, and that needs the new node to have caught up.
      */
     void requireNothingLeftBehind() {
         if (replace != null && !keepsCertificates) {

@@ -17,9 +17,7 @@ import io.berth.registry.join.JoinMessages;
 import io.berth.registry.join.JoinToken;
 import io.berth.registry.join.StoredToken;
 import io.berth.registry.join.TokenLedger;
-import io.berth.registry.keys.KeyExpiries;
 import io.berth.text.Amounts;
-import io.berth.wire.Grant;
 import io.berth.wire.NameText;
 import java.io.IOException;
 import java.time.Duration;
@@ -60,10 +58,6 @@ public final class TokenCommand {
 
         abstract Object use(TenantDocuments documents) throws IOException;
 
-        int level() {
-            return Grant.ALL_TENANTS_LEVEL;
-        }
-
         @Override
         protected final boolean jsonReplacesText() {
             return true;
@@ -72,7 +66,6 @@ public final class TokenCommand {
         @Override
         protected final void execute() {
             try (AdminSession cluster = connection.connect()) {
-                cluster.requireLevel(level(), "a token");
                 writeJson(use(new TenantDocuments(cluster.catalog(output::warn).storage)));
             } catch (final IOException ex) {
                 throw new Failure(Errors.reason(ex), ex);
@@ -122,11 +115,6 @@ public final class TokenCommand {
                 description =
                         "For the role operator: the cluster revokes each key this long after it has joined (default: never).")
         private Duration keyValid;
-
-        @Override
-        int level() {
-            return keyValid == null ? super.level() : KeyExpiries.FEATURE_LEVEL;
-        }
 
         @Override
         Object use(final TenantDocuments documents) throws IOException {

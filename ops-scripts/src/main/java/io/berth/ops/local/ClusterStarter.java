@@ -105,9 +105,7 @@ public final class ClusterStarter {
         if (!cluster.workers().isEmpty()) {
             progress.accept(missing(cluster.workers(), "workers"));
             try (AdminSession cell = AdminSession.connect(cluster.handle())) {
-                // Skip this at feature level 1, where the older release must accept the settings.
-                if (!cluster.frontEnds().processes().isEmpty()
-                        && cell.status().bookings() != null) {
+                if (!cluster.frontEnds().processes().isEmpty()) {
                     cluster.frontEnds().tellWorkers();
                 }
                 cluster.startWorkers();

@@ -231,7 +231,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
                     final boolean isRelay = LocalRelay.isIn(home);
                     final List<String> options = new ArrayList<>(jvmOptions);
                     options.addAll(isRelay ? JavaCommand.OF_RELAY : List.of());
-                    // Unlike a setting, this is ignored by an earlier release after a rollback.
+                    // Unlike a setting, this is ignored by the previous release after a rollback.
                     options.add("-D" + LocalUsers.PROPERTY + '=' + description.allowedUsers());
                     options.addAll(more);
                     options.add(JavaCommand.gcLogOption(LocalProcess.gcLogIn(home)));

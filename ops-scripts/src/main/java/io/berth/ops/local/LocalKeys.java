@@ -34,9 +34,7 @@ public final class LocalKeys {
      * @param require true to require keys from now on, false to keep the current setting.
      */
     public void setUp(final AdminSession cell, final boolean require) {
-        if (!require && cell.status().bookings() == null) {
-            return; // Feature level 1 has no keys, and the older release must accept the settings.
-        }
+
         final AccessList known = cell.listKeys().list();
         try {
             introduce(cell, known, OPERATOR, KeyRole.OPERATOR);

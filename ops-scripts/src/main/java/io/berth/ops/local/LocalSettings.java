@@ -196,7 +196,6 @@ public final class LocalSettings {
 
     private Map<String, String> workerSettings(final int worker, final LocalProcess process) {
         final Map<String, String> settings = new LinkedHashMap<>();
-        // Release 0.4 refuses the key, so a cluster that never had it does not get it.
         if (worker == 0 && (!context.isSeparate() || LocalRelay.isIn(process.directory()))) {
             settings.put(
                     RelaySetting.KEY, context.isSeparate() ? RelaySetting.OFF : LocalRelay.SOCKET);

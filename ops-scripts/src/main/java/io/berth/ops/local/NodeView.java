@@ -3,7 +3,6 @@ package io.berth.ops.local;
 import io.aeron.AeronCounters;
 import io.aeron.cluster.ElectionState;
 import io.berth.node.member.NodeOperations;
-import io.berth.placement.state.FeatureLevel;
 
 /**
  * A node's status, read from its counters. A missing counter gives -1, or 0 for a digest.
@@ -15,7 +14,7 @@ import io.berth.placement.state.FeatureLevel;
  * @param undecodable the number of log entries that could not be decoded.
  * @param diskFree the free disk space in bytes.
  * @param diskLevel 0 if the disk has space, 1 if it is low, 2 if clients hold back new calls.
- * @param featureLevel the active feature level; 1 if the node's release has no such counter.
+ * @param featureLevel the active feature level.
  * @param nextFeatureLevel the level that takes effect with the next term.
  * @param newestFeatureLevel the highest level that the node supports.
  */
@@ -55,9 +54,9 @@ public record NodeView(
                 counters.labelled("berth-internal-errors").orElse(-1),
                 counters.labelled("berth-disk-free").orElse(-1),
                 counters.labelled("berth-disk-level").orElse(-1),
-                featureLevel(counters, "berth-feature-level"),
-                featureLevel(counters, "berth-next-feature-level"),
-                featureLevel(counters, "berth-newest-feature-level"));
+                counters.labelled("berth-feature-level").orElse(-1),
+                counters.labelled("berth-next-feature-level").orElse(-1),
+                counters.labelled("berth-newest-feature-level").orElse(-1));
     }
 
     /** Returns whether the node is the leader and has completed its election. */
@@ -73,15 +72,6 @@ public record NodeView(
     /** Returns whether the node is a leader or a follower. */
     public boolean isSettled() {
         return isLeader() || "FOLLOWER".equals(role);
-    }
-
-    /** Assumes level 1 for release 0.1, which has the service counters but no level counters. */
-    private static long featureLevel(final CounterFile counters, final String label) {
-        return counters.labelled(label)
-                .orElse(
-                        counters.byLabel().containsKey("berth-undecodable")
-                                ? FeatureLevel.FIRST
-                                : -1);
     }
 
     private static String role(final CounterFile counters) {

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,11 @@ public final class PropertiesFile {
     public static void write(final Path file, final Map<String, String> properties)
             throws IOException {
         DurableFiles.createDirectories(file.getParent());
-        DurableFiles.write(file, properties.entrySet().stream().map(PropertiesFile::line).toList());
+        DurableFiles.write(
+                file,
+                properties.entrySet().stream()
+                        .map(one -> SettingsFile.line(one.getKey(), one.getValue()))
+                        .toList());
     }
 
     /** Sets these properties in the file and keeps all other lines. */
@@ -41,17 +44,10 @@ public final class PropertiesFile {
         final Map<String, String> stored = read(file);
         final Map<String, String> left = new LinkedHashMap<>(properties);
         left.entrySet().removeIf(entry -> entry.getValue().equals(stored.get(entry.getKey())));
-        if (left.isEmpty()) {
-            return;
+        if (!left.isEmpty()) {
+            DurableFiles.createDirectories(file.getParent());
+            SettingsFile.set(file, left);
         }
-        final List<String> lines = new ArrayList<>();
-        if (Files.isRegularFile(file)) {
-            lines.addAll(lines(file));
-            lines.removeIf(line -> left.containsKey(line.strip().split("[=:\\s]", 2)[0]));
-        }
-        left.entrySet().forEach(entry -> lines.add(line(entry)));
-        DurableFiles.createDirectories(file.getParent());
-        DurableFiles.write(file, lines);
     }
 
     /** Reads the file in any encoding that the process itself accepts. */
@@ -61,9 +57,5 @@ public final class PropertiesFile {
         } catch (final CharacterCodingException ex) {
             throw new IOException(file + " is not a properties file in UTF-8", ex);
         }
-    }
-
-    private static String line(final Map.Entry<String, String> entry) {
-        return entry.getKey() + "=" + entry.getValue().replace("\\", "\\\\");
     }
 }

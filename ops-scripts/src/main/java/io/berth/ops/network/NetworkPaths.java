@@ -160,11 +160,7 @@ public final class NetworkPaths {
                 (address, failure) -> {
                     final String name = PathTests.name("a " + group, address);
                     if (failure instanceof ControlException) {
-                        notes.accept(
-                                "not tested: "
-                                        + name
-                                        + ", which may be older than 0.4: "
-                                        + failure.getMessage());
+                        notes.accept("not tested: " + name + ": " + failure.getMessage());
                     } else {
                         broken.addAll(
                                 new PathTests(HERE, name).tcpFailed(address, failure).broken());

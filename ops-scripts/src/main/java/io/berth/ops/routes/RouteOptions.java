@@ -76,8 +76,7 @@ final class RouteOptions {
             if (!site.routes().isEmpty()) {
                 return site.api();
             }
-            // The rules of HTTP APIs alone would open paths that the same commands protected in
-            // release 0.3.
+            // The rules of HTTP APIs alone would open paths that those of REST APIs protect.
             return route.format() == PayloadFormat.V1 ? ApiKind.REST : ApiKind.UNKNOWN;
         }
 

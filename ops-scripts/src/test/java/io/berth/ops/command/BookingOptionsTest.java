@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.berth.client.PolicyInfo;
-import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.ops.cli.DurationConverter;
 import io.berth.schemas.protocol.BookingMode;
@@ -33,13 +32,6 @@ class BookingOptionsTest {
         assertEquals(Duration.ofSeconds(30), lease("30s").wanted(LEASE));
         assertThrows(UserError.class, () -> lease("2499ms").wanted(LEASE));
         assertThrows(UserError.class, () -> lease("30001ms").wanted(LEASE));
-    }
-
-    @Test
-    void shouldNameTheLevelThatALeaseNeeds() {
-        assertEquals(
-                "--lease needs feature level 2: see berth cluster status",
-                assertThrows(Failure.class, () -> lease("5s").wanted(null)).getMessage());
     }
 
     @Test

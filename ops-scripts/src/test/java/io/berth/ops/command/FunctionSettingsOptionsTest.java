@@ -4,25 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.berth.client.AdminClient;
-import io.berth.client.ClusterHandle;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.errors.UserError;
-import io.berth.ops.admin.AdminSession;
-import io.berth.ops.cli.Output;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CodeContent;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -97,25 +87,9 @@ class FunctionSettingsOptionsTest {
     void shouldSayWhatSettingsMadeAnewChange() {
         final FunctionSettings wanted =
                 given("--memory", "256").laidOn(FunctionSettings.defaults("shop", "cart"));
-        final AdminSession cell =
-                new AtLevelOne(STORED) {
-
-                    @Override
-                    public FunctionInfo describeFunction(final String tenant, final String name) {
-                        return info(wanted);
-                    }
-                };
-        final ByteArrayOutputStream out = new ByteArrayOutputStream();
-
-        new FunctionUpdate(
-                        cell,
-                        given("--memory", "256"),
-                        new Output(new PrintStream(out, true, StandardCharsets.UTF_8), System.err))
-                .create(wanted, false);
 
         assertEquals(
                 List.of(
-                        "function shop/cart is at revision 2",
                         "changed: kind is SYNTHETIC, was HANDLER",
                         "changed: code is none, was /a.jar#a.B",
                         "changed: memory is 256 MB, was 512 MB",
@@ -127,7 +101,7 @@ class FunctionSettingsOptionsTest {
                         "changed: queue limit is 1000, was 7",
                         "changed: scale-up limit is none, was 4",
                         "changed: labels is none, was gpu"),
-                out.toString(StandardCharsets.UTF_8).lines().toList());
+                FunctionText.changes(info(STORED), info(wanted), null));
     }
 
     @Test
@@ -139,49 +113,16 @@ class FunctionSettingsOptionsTest {
                             s.code = "a".repeat(64);
                             s.labels = "gpu,runtime=node";
                         });
-        final AtLevelOne cell = new AtLevelOne(stored);
-        final PrintStream quiet =
-                new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
+
         final FunctionSettings defaults = FunctionSettings.defaults("shop", "cart");
 
-        new FunctionUpdate(cell, given(), new Output(quiet, quiet)).create(defaults, true);
-
         assertEquals(
-                List.of(
-                        defaults.with(
-                                s -> {
-                                    s.kind = SandboxKind.PROCESS;
-                                    s.code = stored.code();
-                                    s.labels = "runtime=node";
-                                })),
-                cell.deployed);
-    }
-
-    /** A cluster that has one function, and records what is deployed over it. */
-    private static class AtLevelOne extends AdminSession {
-        final List<FunctionSettings> deployed = new ArrayList<>();
-        private final FunctionSettings stored;
-
-        AtLevelOne(final FunctionSettings stored) {
-            super(null, ClusterHandle.of("0=127.0.0.1:9"), Duration.ZERO);
-            this.stored = stored;
-        }
-
-        @Override
-        public FunctionInfo findFunction(final String tenant, final String name) {
-            return info(stored);
-        }
-
-        @Override
-        public int createFunction(final FunctionSettings settings) {
-            deployed.add(settings);
-            return 2;
-        }
-
-        @Override
-        @SuppressWarnings("unchecked")
-        public <T> T ask(final Function<AdminClient, T> knowsBookings) {
-            return (T) Boolean.FALSE;
-        }
+                defaults.with(
+                        s -> {
+                            s.kind = SandboxKind.PROCESS;
+                            s.code = stored.code();
+                            s.labels = "runtime=node";
+                        }),
+                FunctionUpdate.withCodeOf(stored, defaults, given()));
     }
 }

@@ -1,10 +1,9 @@
 package io.berth.ops.routes;
 
 import io.berth.catalog.TenantStorage;
-import java.nio.file.Path;
-
 import io.berth.storage.Sha256;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

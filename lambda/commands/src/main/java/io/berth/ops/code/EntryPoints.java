@@ -209,7 +209,7 @@ final class EntryPoints {
     }
 
     private void add(final int rank, final EntryPoint entry) {
-        // Ruby ranks last, so that code which release 0.2 detected as another runtime stays so.
+        // Ruby ranks last, so that deployed code with files of two languages keeps its runtime.
         final int place = rank + (entry.runtime() == FunctionRuntime.RUBY ? RANKS : 0);
         if (given.runtime() == null || given.runtime().isSameLanguage(entry.runtime())) {
             found.computeIfAbsent(place, none -> new LinkedHashSet<>()).add(entry);

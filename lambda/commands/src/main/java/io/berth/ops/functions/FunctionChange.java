@@ -194,7 +194,6 @@ final class FunctionChange implements FunctionCode.Prepared {
         if (definition == null) {
             return wanted;
         }
-        cell.checkBookings("a function in a process");
         final Catalog catalog = cell.catalog(output::warn);
         options.checkDeadLetterQueue(catalog, wanted.tenant());
         if (options.layers() != null) {

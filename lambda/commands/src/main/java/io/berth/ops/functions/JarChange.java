@@ -51,7 +51,7 @@ final class JarChange {
             return wanted;
         }
         try {
-            requireStorable(cell);
+            requireStorable();
             final String manifest =
                     FunctionFiles.access(
                             () ->
@@ -80,7 +80,7 @@ final class JarChange {
         }
     }
 
-    private void requireStorable(final AdminSession cell) {
+    private void requireStorable() {
         Checks.check(
                 !CodeContent.in(wanted.code()).isEmpty(),
                 "an in-process function with variables needs its jar on this host: name it with --handler JAR#CLASS");
@@ -89,9 +89,6 @@ final class JarChange {
                 longest.getBytes(StandardCharsets.UTF_8).length
                         <= FunctionSettingsOptions.MAX_CODE_BYTES,
                 "the jar's path and the class name are too long together: move the jar to a shorter path");
-        cell.requireLevel(
-                CodeContent.STORED_LEVEL,
-                "storing the jar and variables of an in-process function");
     }
 
     private String upload(final Catalog catalog, final Map<String, String> environment)

@@ -227,7 +227,6 @@ public final class RunCommand extends ReportingCommand {
                         aside)) {
             startWhatIsMissing();
             try (AdminSession cell = connection.connect()) {
-                settings.checkLevel(cell);
                 wanted = change.store(cell);
                 function.warnOfNewMeaning(cell, output);
                 new FunctionUpdate(cell, settings, aside).create(wanted, false);
