@@ -1,9 +1,9 @@
 package io.berth.ops.install;
 
 import io.berth.config.ProcessProperties;
+import io.berth.config.SettingsFile;
 import io.berth.config.TextFile;
 import io.berth.errors.UserError;
-import io.berth.ops.local.PropertiesFile;
 import io.berth.storage.DurableFiles;
 import io.berth.storage.PrivateFiles;
 import io.berth.text.PlainText;
@@ -86,7 +86,7 @@ public final class HostSettings {
                             ? List.of(
                                     "# Berth's configuration.md lists all keys. Changes take effect at the next start.")
                             : TextFile.lines(file, MAX_BYTES));
-            PropertiesFile.update(draft, news);
+            SettingsFile.set(draft, news);
             final ProcessProperties written = read(draft);
             news.forEach(
                     (key, value) -> {

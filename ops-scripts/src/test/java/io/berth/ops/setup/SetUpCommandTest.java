@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.authority.MasterKey;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.ops.install.HostSettings;
-import io.berth.ops.install.MemberSettings;
 import io.berth.tls.ClusterTls;
 import io.berth.tls.LinkSettings;
 import io.berth.transport.FreePorts;
@@ -120,7 +119,6 @@ class SetUpCommandTest {
                 "node init --open --nodes ::1 --id 1 | --id is 0 to 0",
                 "node init --open --id 0 --nodes 192.0.2.1 | or add --allow-clear-text",
                 "node init --open --nodes ::1 --http 80 | berth.http.address=80 is not allowed",
-                "worker join w --nodes 127.0.0.1 --isolation none | berth.worker.isolation=none is not allowed",
                 "worker join w --nodes 127.0.0.1 --zone 64 | berth.worker.zone=64 is not allowed",
                 "worker join #w --nodes 127.0.0.1 | not allowed in a settings file"
             })
@@ -187,12 +185,9 @@ class SetUpCommandTest {
 
         final String printed = run(0, "node init --open --nodes 127.0.0.1");
 
-        assertHas(printed, "TCP 20115 nodes, workers", "TCP 20155 nodes links");
+        assertHas(printed, "TCP 20115 nodes, workers");
         assertLacks(printed, "UDP");
         assertEquals(LinkSettings.REQUIRED, NodeConfiguration.load(file()).access().tls().links());
-        assertEquals(
-                LinkSettings.REQUIRED,
-                MemberSettings.load(MemberSettings.fileFor(file())).access().tls().links());
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.berth.ops.events;
 
-
 import io.berth.config.TextFile;
 import io.berth.errors.UserError;
 import io.berth.events.Schedule;

@@ -3,6 +3,7 @@ package io.berth.ops.doctor;
 import static io.berth.testing.Berth.BERTH;
 import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.berth.testing.Output;
 import java.io.IOException;
@@ -40,6 +41,20 @@ class WorkerChecksTest {
 
         assertHas(said, "expected auto or bubblewrap or runc or plain");
         assertEquals(2, said.lines().count(), said);
+    }
+
+    @Test
+    void shouldSetUpNoWorkerWithAnUnknownLauncher() {
+        final Path file = directory.resolve("worker.properties");
+
+        BERTH.run(
+                        "worker join w --nodes 127.0.0.1 --isolation none --config",
+                        file,
+                        "--data",
+                        directory)
+                .failsInOneLine(2, "berth.worker.isolation=none is not allowed");
+
+        assertFalse(Files.exists(file));
     }
 
     @Test

@@ -2,11 +2,13 @@ package io.berth.ops.events;
 
 import static io.berth.testing.Berth.BERTH;
 import static io.berth.testing.Texts.assertHas;
+import static io.berth.testing.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.ops.install.HostSettings;
 import io.berth.ops.install.MemberSettings;
 import io.berth.ops.setup.SetUpCommand;
+import io.berth.tls.LinkSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,5 +67,18 @@ class EventsInitCommandTest {
                 output,
                 "TCP 20150 nodes, workers, front ends",
                 "UDP " + SetUpCommand.ephemeralPorts() + " nodes, workers");
+    }
+
+    @Test
+    void shouldRequireLinksOfAMemberIfTheCaAsksForThem() {
+        BERTH.ok("node master-key --config", file());
+
+        final String printed = run("node init --open --nodes 127.0.0.1");
+
+        assertHas(printed, "TCP 20155 nodes links");
+        assertLacks(printed, "UDP");
+        assertEquals(
+                LinkSettings.REQUIRED,
+                MemberSettings.load(MemberSettings.fileFor(file())).access().tls().links());
     }
 }
