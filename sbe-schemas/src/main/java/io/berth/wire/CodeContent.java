@@ -13,9 +13,6 @@ import java.nio.file.Path;
  * has the jar and the function's environment. With variables, {@code =} replaces {@code +}.
  */
 public final class CodeContent {
-    /** The feature level and schema version from which a reference may name a manifest. */
-    public static final int STORED_LEVEL = 5;
-
     /**
      * The only file in the archive of such a manifest. A jar inside a zip keeps its own features.
      */

@@ -87,7 +87,7 @@ public final class PolicyCommand {
             final PolicyInfo known = cell.policy();
             if (lease.isGiven() || storage.isGiven()) {
                 // Only these read settings that a cluster which is still being upgraded may lack.
-                cell.requireLevel(5, "this setting");
+                cell.requireLevel(FeatureLevel.OLDEST_SERVED, "this setting");
             }
             // Validate everything first, so that an invalid option changes nothing.
             final Duration wantedLease = lease.wanted(known.lease());
