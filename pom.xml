@@ -26,11 +26,11 @@
     <module>libraries/authority</module>
     <module>cluster-node</module>
     <module>libraries/function-api</module>
-    <module>libraries/invoker</module>
+    <module>services/invoker</module>
     <module>libraries/http-routes</module>
-    <module>libraries/catalog</module>
+    <module>services/catalog</module>
     <module>services/worker</module>
-    <module>libraries/worker-library</module>
+    <module>services/worker-library</module>
     <module>services/front-end</module>
     <module>services/registry</module>
     <module>services/relay</module>

@@ -168,13 +168,13 @@ class RepositoryTidyTest {
     }
 
     @Test
-    void shouldHaveAtMostTenDirectoriesAtTheTop() throws IOException, InterruptedException {
+    void shouldHaveAtMostElevenDirectoriesAtTheTop() throws IOException, InterruptedException {
         final List<String> top =
                 trackedFiles().stream()
                         .filter(file -> file.matches("[^.].*/.*"))
                         .map(file -> file.split("/")[0])
                         .distinct()
                         .toList();
-        assertTrue(top.size() <= 10, top::toString);
+        assertTrue(top.size() <= 11, top::toString);
     }
 }

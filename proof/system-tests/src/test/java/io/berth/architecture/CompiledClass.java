@@ -29,6 +29,8 @@ import java.util.stream.Stream;
  */
 record CompiledClass(
         String origin, String name, Set<String> uses, List<Member> accesses, List<Member> members) {
+    static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+
     /** The main classes of all modules on the class path. */
     static final List<CompiledClass> ALL = readAll();
 
@@ -56,8 +58,13 @@ record CompiledClass(
         return directory.substring(directory.lastIndexOf('/') + 1);
     }
 
+    /** Returns the top-level directory of its module. */
+    String directory() {
+        return ROOT.relativize(Path.of(URI.create(origin))).getName(0).toString();
+    }
+
     boolean isProduct() {
-        return !origin.contains("/proof/" + module() + "/target/");
+        return !directory().equals("proof");
     }
 
     static String packageOf(final String className) {

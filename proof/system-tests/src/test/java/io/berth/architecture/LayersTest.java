@@ -1,12 +1,16 @@
 package io.berth.architecture;
 
 import static io.berth.architecture.CompiledClass.ALL;
+import static io.berth.architecture.CompiledClass.ROOT;
 import static io.berth.architecture.CompiledClass.packageOf;
 import static io.berth.architecture.CompiledClass.topLevelName;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.architecture.CompiledClass.Member;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -111,6 +115,58 @@ class LayersTest {
             drills        images functions
             drills authority worker runtimes front-end event-store ops-scripts history benchmarks simulation
             """;
+
+    /** The layer of each top-level directory, from the bottom. */
+    private static final Map<String, Integer> LAYERS =
+            Map.of(
+                    "libraries", 0,
+                    "sbe-schemas", 0,
+                    "client", 1,
+                    "cluster-node", 1,
+                    "services", 2,
+                    "ops-scripts", 3,
+                    "lambda", 4,
+                    "proof", 5);
+
+    @Test
+    void shouldImportNothingFromADirectoryAbove() {
+        final Map<String, Map<String, String>> used = dependencies(CompiledClass::directory);
+        assertEquals(LAYERS.keySet(), used.keySet());
+        used.forEach(
+                (from, targets) ->
+                        targets.keySet().removeIf(to -> LAYERS.get(to) <= LAYERS.get(from)));
+        used.values().removeIf(Map::isEmpty);
+        assertEquals(Map.of(), used);
+    }
+
+    /** Tests count too, which the compiled main classes do not show. */
+    @Test
+    void shouldBuildTheBalancerWithoutTheModulesOfTheProfileLambda() throws IOException {
+        final String[] parts = Files.readString(ROOT.resolve("pom.xml")).split("<profiles>");
+        final List<String> platform = new ArrayList<>();
+        for (final String module : elements("module", parts[1])) {
+            platform.add(elements("artifactId", pomOf(module)).get(1));
+        }
+        assertTrue(platform.contains("event-store"), platform::toString);
+        for (final String module : elements("module", parts[0])) {
+            final List<String> needed =
+                    elements("artifactId", pomOf(module).split("<profiles>")[0]);
+            assertFalse(module.startsWith("lambda/"), module);
+            assertEquals(List.of(), needed.stream().filter(platform::contains).toList(), module);
+        }
+    }
+
+    private static String pomOf(final String module) throws IOException {
+        return Files.readString(ROOT.resolve(module).resolve("pom.xml"));
+    }
+
+    private static List<String> elements(final String name, final String xml) {
+        return Pattern.compile("<" + name + ">([^<]*)")
+                .matcher(xml)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+    }
 
     @Test
     void shouldUseOnlyTheAllowedModules() {
