@@ -11,13 +11,18 @@
 
   <properties>
     <forkCount>${berth.forks}</forkCount>
+    <sbe.generator>
+      -XX:TieredStopAtLevel=1 ${berth.opens} -Dsbe.validation.stop.on.error=true -Dsbe.validation.warnings.fatal=true
+      -Dsbe.java.generate.interfaces=true -Dsbe.decode.unknown.enum.values=true -cp %classpath uk.co.real_logic.sbe.SbeTool
+      src/main/resources/sbe/berth-protocol.xml src/main/resources/sbe/berth-payload.xml src/main/resources/sbe/berth-snapshot.xml
+    </sbe.generator>
   </properties>
 
   <dependencies>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>common</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>
-    <!-- The stock generator, whose codecs for other languages must read the golden vectors. -->
+    <!-- Generates the codecs, and in tests the stock ones for other languages, which must read the golden vectors. -->
     <dependency><groupId>uk.co.real-logic</groupId><artifactId>sbe-tool</artifactId><scope>test</scope></dependency>
   </dependencies>
 
@@ -26,35 +31,18 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
+        <!-- The generator reads system properties, which a parallel build replaces, so it gets its own JVM. -->
         <configuration>
-          <includeProjectDependencies>false</includeProjectDependencies>
-          <includePluginDependencies>true</includePluginDependencies>
-          <mainClass>uk.co.real_logic.sbe.SbeTool</mainClass>
-          <systemProperties combine.children="append">
-            <systemProperty><key>sbe.validation.stop.on.error</key><value>true</value></systemProperty>
-            <systemProperty><key>sbe.validation.warnings.fatal</key><value>true</value></systemProperty>
-            <systemProperty><key>sbe.java.generate.interfaces</key><value>true</value></systemProperty>
-            <systemProperty><key>sbe.decode.unknown.enum.values</key><value>true</value></systemProperty>
-          </systemProperties>
-          <arguments>
-            <argument>${project.basedir}/src/main/resources/sbe/berth-protocol.xml</argument>
-            <argument>${project.basedir}/src/main/resources/sbe/berth-payload.xml</argument>
-            <argument>${project.basedir}/src/main/resources/sbe/berth-snapshot.xml</argument>
-          </arguments>
+          <executable>${java.home}/bin/java</executable>
+          <classpathScope>test</classpathScope>
         </configuration>
-        <dependencies>
-          <dependency><groupId>uk.co.real-logic</groupId><artifactId>sbe-tool</artifactId><version>${sbe.version}</version></dependency>
-        </dependencies>
         <executions>
           <execution>
             <id>generate-codecs</id>
             <phase>generate-sources</phase>
-            <goals><goal>java</goal></goals>
+            <goals><goal>exec</goal></goals>
             <configuration>
-              <systemProperties combine.children="append">
-                <systemProperty><key>sbe.target.language</key><value>Java</value></systemProperty>
-                <systemProperty><key>sbe.output.dir</key><value>${project.build.directory}/sbe-output/java</value></systemProperty>
-              </systemProperties>
+              <commandlineArgs>-Dsbe.target.language=Java "-Dsbe.output.dir=${project.build.directory}/sbe-output/java" ${sbe.generator}</commandlineArgs>
             </configuration>
           </execution>
           <!-- The generator has every encoder write the newest version of the schema. -->
@@ -63,8 +51,7 @@
             <phase>generate-sources</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <arguments combine.self="override">
+              <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/src/build/EncoderVersions.java</argument>
                 <argument>${project.build.directory}/sbe-output/java</argument>
@@ -77,12 +64,9 @@
           <execution>
             <id>generate-cpp-codecs</id>
             <phase>generate-test-sources</phase>
-            <goals><goal>java</goal></goals>
+            <goals><goal>exec</goal></goals>
             <configuration>
-              <systemProperties combine.children="append">
-                <systemProperty><key>sbe.target.language</key><value>Cpp</value></systemProperty>
-                <systemProperty><key>sbe.output.dir</key><value>${project.build.directory}/sbe-output/cpp</value></systemProperty>
-              </systemProperties>
+              <commandlineArgs>-Dsbe.target.language=Cpp "-Dsbe.output.dir=${project.build.directory}/sbe-output/cpp" ${sbe.generator}</commandlineArgs>
             </configuration>
           </execution>
           <execution>
@@ -90,8 +74,7 @@
             <phase>generate-test-sources</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <arguments combine.self="override">
+              <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/src/build/EncoderVersions.java</argument>
                 <argument>${project.build.directory}/sbe-output/cpp</argument>
