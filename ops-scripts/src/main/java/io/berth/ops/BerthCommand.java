@@ -137,7 +137,7 @@ public final class BerthCommand {
             final String[] args,
             final CommandLine.IFactory objects) {
         final CommandLine commandLine =
-                new CommandTree(new CommandFactory(new Output(out, err), objects), args)
+                new CommandTree(new CommandTree.CommandFactory(new Output(out, err), objects), args)
                         .of(BerthCommand.class);
         return commandLine
                 .registerConverter(Duration.class, new DurationConverter())

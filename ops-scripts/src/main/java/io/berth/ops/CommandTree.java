@@ -1,7 +1,10 @@
 package io.berth.ops;
 
 import io.berth.ops.cli.HelpCommand;
+import io.berth.ops.cli.Output;
+import io.berth.ops.cli.RunsCommands;
 import io.berth.ops.cli.Subcommands;
+import io.berth.ops.cli.WritingCommand;
 import io.berth.ops.command.CompletionCommand;
 import io.berth.ops.command.Platform;
 import java.util.ArrayList;
@@ -74,5 +77,28 @@ final class CommandTree {
 
     private static String nameOf(final Class<?> command) {
         return command.getAnnotation(Command.class).name();
+    }
+
+    /** Creates command objects and gives each {@link WritingCommand} its output streams. */
+    static final class CommandFactory implements CommandLine.IFactory {
+        private final CommandLine.IFactory defaults;
+        private final Output output;
+
+        CommandFactory(final Output output, final CommandLine.IFactory defaults) {
+            this.defaults = defaults;
+            this.output = output;
+        }
+
+        @Override
+        public <K> K create(final Class<K> type) throws Exception {
+            final K made = defaults.create(type);
+            if (made instanceof WritingCommand command) {
+                command.writeTo(output);
+            }
+            if (made instanceof RunsCommands command) {
+                command.runWith(BerthCommand::execute);
+            }
+            return made;
+        }
     }
 }

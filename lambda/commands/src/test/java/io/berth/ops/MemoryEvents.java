@@ -67,8 +67,7 @@ final class MemoryEvents {
                                     Target.DEFAULT_REGION,
                                     List.of(MemoryCluster.TENANT),
                                     Map.of()));
-            case LEVEL ->
-                    throw new ControlException(ControlException.NOT_FOUND, "as in release 0.3");
+            case LEVEL -> throw new ControlException(ControlException.NOT_FOUND, "no such route");
             case CHECK_QUEUE -> List.of(Outcome.OK);
             case SET_DEAD_LETTER -> {
                 if (isFull && !request.parameter("queue").isEmpty()) {

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A template with a queue deploys as in release 0.3 where the cluster cannot create the queue. */
+/** A template with a queue still deploys where the cluster cannot create the queue. */
 class QueuesWithoutStoreTest {
     private static final String DEPLOY = "deploy --name shop --no-start-check";
 

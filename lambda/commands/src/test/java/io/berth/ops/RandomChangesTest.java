@@ -138,7 +138,7 @@ class RandomChangesTest {
         final String copied = cluster.events.view.deadLetter(LATEST);
         cluster.events.follow(LATEST, LambdaCatalog.of(cluster.catalog).deadLetterQueue(NAME));
         if (!copied.equals(cluster.events.view.deadLetter(LATEST))) {
-            assertTrue(hasCrashed, "an event store of release 0.3 would have kept " + copied);
+            assertTrue(hasCrashed, "the event store would have kept " + copied);
             corrections++;
         }
         for (final Qualifier qualifier : cluster.catalog.read(NAME).versions().qualifiers()) {

@@ -1,7 +1,6 @@
 package io.berth.distribution;
 
 import static io.berth.distribution.InstalledHosts.SET_UP;
-import static io.berth.distribution.InstalledHosts.TOKEN;
 import static io.berth.testing.Texts.assertFinds;
 import static io.berth.testing.Texts.find;
 
@@ -77,9 +76,11 @@ class BalancerClusterTest {
             first.run(INIT + " --roles node,operator");
             assertFinds(first.run("berth cluster status"), "event store members: 0 leader");
 
-            final String join = find(first.run("berth token create --role node"), TOKEN);
+            final String token =
+                    find(first.run("berth token create --role node"), "berth-token-\\S+");
             assertFinds(
-                    lean.run(2, join + " --replace 10.0.0.1"),
+                    lean.run(
+                            2, "echo " + token + " | berth join --token-file - --replace 10.0.0.1"),
                     "event store needs the Lambda platform");
             first.run(
                     "berth cluster backup --to backup; cp /etc/berth/master.key .; tar cf backup.tar backup master.key");

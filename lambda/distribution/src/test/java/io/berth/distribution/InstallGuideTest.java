@@ -95,7 +95,7 @@ class InstallGuideTest {
             final String ready = CURL + "127.0.0.1:20210/ready";
             host.install();
             host.run("berth worker join w --nodes 127.0.0.1");
-            // Release 0.3 left the directory like this.
+            // A worker that root has run leaves the directory like this.
             host.run("chown root /var/lib/berth/worker");
             host.start("worker");
             host.await(ready, "cannot write to /var/lib/berth/worker/sandboxes-w");

@@ -66,7 +66,7 @@ class RoutineUpdatesTest {
                         .formatted(runtime));
     }
 
-    /** Services of releases up to 0.4 do not hold their jars open. */
+    /** A service may open a jar by its name after the upgrade. */
     @Test
     void shouldKeepRemovedJarsForRunningServicesButNotForNewOnes() throws Exception {
         try (TestHost host = new TestHost(directory, "022")) {

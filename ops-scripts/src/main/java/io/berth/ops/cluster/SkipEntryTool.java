@@ -11,6 +11,7 @@ import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.node.FailedEntryFile;
 import io.berth.node.member.SkipProperty;
+import io.berth.ops.local.CounterFile;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
 import java.io.IOException;
@@ -206,5 +207,27 @@ public final class SkipEntryTool {
         report.put("digestAfter", EntrySkip.digest(views.get(0).digestAfter()));
         report.put("nodes", views.size());
         return report;
+    }
+
+    /**
+     * The last log entry that a node skipped (rule 32), with the rolling digests around it.
+     *
+     * @param position the entry's end position, or 0 if the node has skipped none since it started.
+     */
+    private record SkipView(int node, long position, long digestBefore, long digestAfter) {
+        static SkipView read(final int node, final LocalProcess process) {
+            final CounterFile counters = CounterFile.of(process);
+            return new SkipView(
+                    node,
+                    counters.labelled("berth-skipped-position").orElse(0),
+                    counters.labelled("berth-skipped-digest-before").orElse(0),
+                    counters.labelled("berth-skipped-digest-after").orElse(0));
+        }
+
+        boolean isSameAs(final SkipView other) {
+            return position == other.position
+                    && digestBefore == other.digestBefore
+                    && digestAfter == other.digestAfter;
+        }
     }
 }

@@ -95,6 +95,9 @@ public final class JoinHostCommand extends HostCommand {
                 replace == null || roles.contains(HostRole.NODE),
                 "--replace is for a node's host: other hosts simply join");
         address = address();
+        if (roles.contains(HostRole.NODE) && EventStoreTools.INSTALLED.isEmpty()) {
+            requireNoEventStore();
+        }
 
         final Admission offer = apply(JoinMessages.CHECK);
         if (!HostService.of(roles).isEmpty()) {
@@ -102,9 +105,6 @@ public final class JoinHostCommand extends HostCommand {
         }
         if (roles.contains(HostRole.NODE)) {
             RestoreOptions.requireNoOtherData(offer.restore());
-            if (EventStoreTools.INSTALLED.isEmpty()) {
-                requireNoEventStore();
-            }
         }
         servesPublic |= offer.servesPublic();
         final HostSetup setup =

@@ -277,7 +277,7 @@ public record ClusterDescription(
         return value;
     }
 
-    /** Defaults to loopback, because earlier releases stored no hosts. */
+    /** Defaults to loopback, because a stored description need not name hosts. */
     private static List<String> hosts(
             final Properties properties, final String key, final int count) {
         final List<String> hosts = split(properties.getProperty(key, ""), ",");

@@ -2,6 +2,7 @@ package io.berth.ops.apps;
 
 import io.berth.deploy.AppCluster;
 import io.berth.deploy.AppRecord;
+import io.berth.deploy.KeptQueues;
 import io.berth.deploy.Plan;
 import io.berth.deploy.Release;
 import io.berth.deploy.Step;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Parameters;
     AppsCommand.DescribeCommand.class,
     AppsCommand.RollbackCommand.class,
     AppsCommand.DeleteCommand.class,
-    DeleteQueueCommand.class,
+    AppsCommand.DeleteQueueCommand.class,
     HelpCommand.class
 })
 public final class AppsCommand {
@@ -280,6 +281,32 @@ public final class AppsCommand {
             out.println();
             report.line("Application " + name + " is deleted.");
             report.json.put("deleted", true);
+        }
+    }
+
+    /** {@code berth apps delete-queue}. */
+    @Command(
+            name = "delete-queue",
+            description =
+                    "Deletes an SQS queue that an application created and no longer has, with its messages.")
+    static final class DeleteQueueCommand extends AppsCommand.Subcommand {
+        @Parameters(paramLabel = "QUEUE", description = "The queue's name on its broker.")
+        private String name;
+
+        @Option(
+                names = "--region",
+                paramLabel = "REGION",
+                description =
+                        "The broker's region, if several of the tenant's brokers have such a queue.")
+        private String region;
+
+        @Override
+        Map<String, ?> ask(final AppCluster cluster) throws IOException {
+            final String queue = name.strip();
+            nameCell(connection.name());
+            KeptQueues.delete(cluster, queue, region == null ? null : region.strip());
+            out.println(PlainText.printable("Queue " + queue + " is deleted."));
+            return AppReport.object("tenant", tenant(), "queue", queue, "deleted", true);
         }
     }
 }

@@ -46,9 +46,7 @@ public final class LogFeed {
             final LogQuery query = following.getOrDefault(function, first.of(function));
             try {
                 final LogPage page = source.ask(query);
-                lines.add(
-                        page.filtered() ? page.lines() : query.selection().filter(page.lines()),
-                        page.cut());
+                lines.add(page.lines(), page.cut());
                 unanswered.putAll(page.unanswered());
                 gone.putAll(page.gone());
                 advanced.put(function, query.after(page.cursor()));

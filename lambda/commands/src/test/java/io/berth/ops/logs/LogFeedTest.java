@@ -10,8 +10,6 @@ import io.berth.control.ControlJson;
 import io.berth.logs.LogLine;
 import io.berth.logs.LogPage;
 import io.berth.logs.LogQuery;
-import io.berth.logs.LogSelection;
-import io.berth.logs.WorkerLogQuery;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +24,6 @@ class LogFeedTest {
         logged.add(new LogLine(logged.size() + 1, "w", function, "", "", text));
     }
 
-    /** Responds as a node of release 0.3 does, which ignores a selection. */
     private LogPage ask(final LogQuery query) throws IOException {
         if (query.function().equals(failing)) {
             throw new IOException("the node has died");
@@ -35,10 +32,16 @@ class LogFeedTest {
             throw new ControlException(ControlException.NOT_FOUND, "no function");
         }
         return new LogPage(
-                logged.stream()
-                        .filter(line -> line.function().equals(query.function()))
-                        .filter(line -> line.timeMs() > query.cursor().getOrDefault("w", 0L))
-                        .toList(),
+                query.selection()
+                        .filter(
+                                logged.stream()
+                                        .filter(line -> line.function().equals(query.function()))
+                                        .filter(
+                                                line ->
+                                                        line.timeMs()
+                                                                > query.cursor()
+                                                                        .getOrDefault("w", 0L))
+                                        .toList()),
                 false,
                 Map.of("w", (long) logged.size()),
                 Map.of());
@@ -75,7 +78,7 @@ class LogFeedTest {
     }
 
     @Test
-    void shouldSelectTheMessagesItselfIfTheNodeIsTooOld() throws IOException {
+    void shouldAskTheNodeForTheSelectedMessages() throws IOException {
         log("a", "[ERROR] failed");
         log("a", "  at line 3");
         log("a", "fine");
@@ -83,27 +86,6 @@ class LogFeedTest {
         assertEquals(
                 List.of("[ERROR] failed", "  at line 3"),
                 texts(feed(9, "Warning").next(List.of("a"), false)));
-    }
-
-    @Test
-    void shouldReadTheMessagesOfRelease03AsWithoutASelection() throws IOException {
-        final byte[] json =
-                """
-                {"tenant":"t","function":"f","call":"","afterMs":0,"cursor":{},"versions":{},"lines":5}
-                """
-                        .getBytes(UTF_8);
-        final byte[] answer =
-                "{\"lines\":[],\"cut\":false,\"untilMs\":1,\"cursor\":{},\"unanswered\":{}}"
-                        .getBytes(UTF_8);
-
-        assertEquals(LogSelection.ALL, ControlJson.read(json, LogQuery.class).selection());
-        assertEquals(LogSelection.ALL, ControlJson.read(json, WorkerLogQuery.class).selection());
-        assertEquals(
-                new WorkerLogQuery.Answer(List.of(), false, 1, false),
-                ControlJson.read(answer, WorkerLogQuery.Answer.class));
-        assertEquals(
-                new LogPage(List.of(), false, Map.of(), Map.of(), false),
-                ControlJson.read(answer, LogPage.class));
     }
 
     @Test
