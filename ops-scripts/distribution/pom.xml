@@ -157,7 +157,7 @@
                   <type>file</type><src>${project.build.directory}/deb/berth.1.gz</src>
                   <mapper><type>perm</type><prefix>/usr/share/man/man1</prefix><filemode>644</filemode></mapper>
                 </data>
-                <data><type>file</type><src>${berth.shared}/deb/lintian-overrides</src><dst>/usr/share/lintian/overrides/${berth.package}</dst></data>
+                <data><type>file</type><src>${project.basedir}/src/deb/lintian-overrides</src><dst>/usr/share/lintian/overrides/${berth.package}</dst></data>
                 <data><type>link</type><linkName>/usr/share/man/man1/berth-service.1.gz</linkName><linkTarget>berth.1.gz</linkTarget></data>
                 <data><type>link</type><linkName>/usr/bin/berth</linkName><linkTarget>../share/berth/bin/berth</linkTarget></data>
                 <data><type>link</type><linkName>/usr/bin/berth-service</linkName><linkTarget>../share/berth/bin/berth-service</linkTarget></data>
