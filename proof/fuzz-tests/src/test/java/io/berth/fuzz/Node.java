@@ -4,7 +4,6 @@ import io.berth.cluster.DemandAdapter;
 import io.berth.cluster.IngressAdapter;
 import io.berth.cluster.NodeUnderTest;
 import io.berth.demand.DemandBoard;
-import io.berth.migration.LevelRule;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
 import io.berth.placement.message.OperatorRequests.InitialiseCell;
@@ -115,7 +114,7 @@ final class Node {
         timestampNs += MS;
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[message.length + 16]);
         buffer.putBytes(8, message);
-        if (versionOf(sessionId) >= LevelRule.DEMAND.level() && isDemand(buffer, message.length)) {
+        if (isDemand(buffer, message.length)) {
             machine.nodeMessage(timestampNs, sessionId, DemandDecoder.TEMPLATE_ID);
             final long before = machine.structuralDigest();
             demand.onDemand(sessionId, buffer, 8);
@@ -142,9 +141,9 @@ final class Node {
         return demand.accepts(buffer, 8, length, FeatureLevel.NEWEST);
     }
 
-    /** Sessions 1 to 4 read the versions 1, 4, 3 and 2. */
+    /** Every other session reads only the oldest version that is served. */
     private static int versionOf(final long sessionId) {
-        return sessionId == 1 ? 1 : sessionId == 2 ? 4 : sessionId == 4 ? 2 : 3;
+        return sessionId % 2 == 0 ? FeatureLevel.NEWEST : FeatureLevel.OLDEST_SERVED;
     }
 
     void closeSession(final long sessionId) {
