@@ -21,8 +21,8 @@ import io.berth.events.state.EventMachine;
 import io.berth.events.state.EventView;
 import io.berth.events.state.LogEntry;
 import io.berth.events.state.RunResult;
+import io.berth.events.state.StoredFormat;
 import io.berth.events.state.TenantRow;
-import io.berth.placement.state.FeatureLevel;
 import io.berth.transport.WaitingIdleStrategy;
 import java.io.IOException;
 import java.util.HashSet;
@@ -103,7 +103,7 @@ final class Leadership implements AutoCloseable {
                 new OwnLog(
                         aeron,
                         this::nowMs,
-                        Math.max(view.header().level(), FeatureLevel.OLDEST_SERVED));
+                        Math.max(view.header().level(), StoredFormat.OLDEST_SERVED_LEVEL));
         log.append(new Command.TakeOver(restoredAt), outcome -> begin());
     }
 

@@ -10,8 +10,8 @@ import io.berth.events.Mapping;
 import io.berth.events.Outcome;
 import io.berth.events.sources.PollerSupervisor;
 import io.berth.events.state.Command;
+import io.berth.events.state.StoredFormat;
 import io.berth.events.wire.Operation;
-import io.berth.placement.state.FeatureLevel;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,7 +129,7 @@ final class SourceRoutes {
         final Mapping mapping = body(request, Mapping.class);
         final Mapping.Source source = mapping.source();
         request.requireOwner(mapping.target().tenant());
-        mapping.checkFilters(FeatureLevel.OLDEST_SERVED);
+        mapping.checkFilters(StoredFormat.OLDEST_SERVED_LEVEL);
         if (!routes.mayBeCalled(mapping.target())) {
             return List.of(Outcome.NOT_FOUND);
         }
@@ -153,7 +153,7 @@ final class SourceRoutes {
     private List<Outcome> update(final ControlRequest request) throws IOException {
         final Mapping mapping = body(request, Mapping.class);
         request.requireOwner(mapping.target().tenant());
-        mapping.checkFilters(FeatureLevel.OLDEST_SERVED);
+        mapping.checkFilters(StoredFormat.OLDEST_SERVED_LEVEL);
         final Mapping old =
                 routes.look(leader -> leader.view.mapping(mapping.target().tenant(), mapping.id()));
         // The mapping of a deleted function can still be disabled.

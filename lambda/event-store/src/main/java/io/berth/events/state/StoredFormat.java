@@ -27,6 +27,9 @@ public final class StoredFormat {
     /** The level of a store before its first entry. */
     public static final int FIRST_LEVEL = 3;
 
+    /** The lowest level at which a leader of this version writes. Every member supports it. */
+    public static final int OLDEST_SERVED_LEVEL = 5;
+
     /** The highest level that this version supports, which is also that of its nodes. */
     public static final int NEWEST_LEVEL = 6;
 
