@@ -14,8 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 class EventMutantsTest {
     private static final int SEEDS = 40;
-    private static final Path SOURCES =
-            Path.of("lambda/event-store/src/main/java/io/berth/events");
+    private static final Path SOURCES = Path.of("lambda/event-store/src/main/java/io/berth/events");
     private static final MutantCompiler COMPILER = new MutantCompiler();
 
     @ParameterizedTest
