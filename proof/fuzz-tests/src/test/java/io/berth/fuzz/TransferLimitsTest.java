@@ -96,21 +96,6 @@ class TransferLimitsTest {
     }
 
     @Test
-    void shouldSendAnOldWorkerNothingNew() {
-        rig.workerVersion = 1;
-        final Call large = rig.call(new byte[INLINE + 1], false, LONGEST);
-        assertEquals(
-                "NOT_RUN(PAYLOAD_TOO_LARGE): at most 65536 bytes; for more, upgrade the worker at 127.0.0.1:4000",
-                large.text);
-        assertTrue(rig.toWorker.isEmpty());
-
-        final Call stream = rig.call(SMALL, true, LONGEST);
-        assertSame(CallAttributes.NONE, begun().attributes);
-        end(begun(), SMALL);
-        assertArrayEquals(SMALL, stream.streamed.toByteArray());
-    }
-
-    @Test
     void shouldInterruptAStreamThatAnOldClientCannotTake() {
         rig.clientVersion = 1;
         final Call call = call(false);

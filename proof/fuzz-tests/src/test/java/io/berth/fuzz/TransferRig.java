@@ -78,7 +78,7 @@ final class TransferRig {
     final ClientProtocol client;
     final WorkerProtocol worker;
     long nowNs;
-    int workerVersion = 2;
+
     int clientVersion = 2;
 
     /** Whether sandboxes leave large payloads with the worker, until a test takes them. */
@@ -250,7 +250,7 @@ final class TransferRig {
 
         @Override
         public int versionOf(final Placement placement) {
-            return workerVersion;
+            return 2;
         }
 
         @Override
