@@ -1,5 +1,6 @@
 package io.berth.templates.serverless;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -110,7 +111,7 @@ class RandomServicesTest {
                             + secret.replace("$", "\\$")
                             + "'\n"
                             + some(
-                                    "\nA=|\nB:|export |$A|${B:-|}|$|\\|'|\"|`|#| |\n|\r|\0|\u2028|x",
+                                    "\nA=|\nB:|export |$A|${B:-|}|$|\\|'|\"|`|#| |\n|\r|\u2028|x",
                                     30);
             final Map<String, String> environment = new HashMap<>();
             if (isAccepted(
@@ -121,6 +122,19 @@ class RandomServicesTest {
             }
         }
         assertTrue(read > ROUNDS / 2, read + " were read");
+    }
+
+    @Test
+    void shouldRefuseAnEnvFileWithAZeroByte() {
+        final String text = "SECRET='a'\n\0";
+        assertFalse(
+                isAccepted(
+                        text,
+                        () ->
+                                DotEnv.load(
+                                        project.write(".env", text),
+                                        new HashMap<>(),
+                                        new Findings())));
     }
 
     private String some(final String choices, final int most) {
