@@ -13,6 +13,7 @@ import java.util.UUID;
  * an owner's. It behaves like {@link EventClient}, which supplies it.
  */
 public final class SourceClient {
+    private static final int QUEUE_LEVEL = 4;
 
     /** The leader waits three seconds for a broker in each. */
     private static final int BROKER_ATTEMPTS = 4;
@@ -142,6 +143,16 @@ public final class SourceClient {
                 throw new Failure(reply.problem());
             }
         }
+    }
+
+    /** Returns whether the store's feature level lets it create and delete queues. */
+    public boolean managesQueues(final String tenant) {
+        return level(tenant) >= QUEUE_LEVEL;
+    }
+
+    /** Throws {@link IllegalArgumentException} unless the store can apply the filters. */
+    public void checkFilters(final Mapping mapping) {
+        mapping.checkFilters(level(mapping.target().tenant()));
     }
 
     /** Returns the store's feature level to an owner of the tenant. */
