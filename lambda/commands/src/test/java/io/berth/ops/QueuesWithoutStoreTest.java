@@ -3,6 +3,7 @@ package io.berth.ops;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.placement.state.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ class QueuesWithoutStoreTest {
     void shouldLeaveTheQueueOutAndAskForItsValues() throws IOException {
         final String remedy = "and then an SQS broker with 'berth brokers add NAME --sqs URL'";
         MemoryCluster.writeCode(directory);
-        try (MemoryCluster cluster = new MemoryCluster(3)) {
+        try (MemoryCluster cluster = new MemoryCluster(FeatureLevel.NEWEST)) {
             cluster.hasEventStore = false;
             final String unused = cluster.berth(DEPLOY, template("")).ok().out();
             assertTrue(unused.contains(remedy), unused);
