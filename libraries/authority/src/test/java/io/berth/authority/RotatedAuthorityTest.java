@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.control.ControlChannel;
+import io.berth.port.PortServer;
 import io.berth.testing.Program;
 import io.berth.tls.CertificateMarks;
 import io.berth.tls.ClusterTls;
@@ -13,7 +14,6 @@ import io.berth.tls.ExtraAuthorities;
 import io.berth.tls.IssuedCertificate;
 import io.berth.tls.PemFile;
 import io.berth.tls.ServerRole;
-import io.berth.port.PortServer;
 import io.berth.tls.TlsSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,12 +1,12 @@
 package io.berth.control;
 
+import io.berth.port.PortServer;
 import io.berth.storage.Sha256;
 import io.berth.tls.ClusterTls;
 import io.berth.tls.Nonces;
 import io.berth.tls.ServerRole;
 import io.berth.tls.TlsClient;
 import io.berth.tls.TlsMismatch;
-import io.berth.port.PortServer;
 import io.berth.wire.Identity;
 import io.berth.wire.PublicKey;
 import java.io.IOException;

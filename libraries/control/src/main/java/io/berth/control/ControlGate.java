@@ -2,8 +2,8 @@ package io.berth.control;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
-import io.berth.storage.Sha256;
 import io.berth.port.PortServer;
+import io.berth.storage.Sha256;
 import io.berth.wire.AccessList;
 import io.berth.wire.Challenges;
 import io.berth.wire.Grant;

@@ -1,8 +1,8 @@
 package io.berth.control;
 
 import com.sun.net.httpserver.HttpExchange;
-import io.berth.schemas.protocol.KeyRole;
 import io.berth.port.PortServer;
+import io.berth.schemas.protocol.KeyRole;
 import io.berth.wire.Grant;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,10 +2,10 @@ package io.berth.control;
 
 import io.berth.concurrent.BackgroundThread;
 import io.berth.errors.Errors;
+import io.berth.port.PortServer;
 import io.berth.tls.ClusterTls;
 import io.berth.tls.ServerRole;
 import io.berth.tls.TlsClient;
-import io.berth.port.PortServer;
 import io.berth.wire.KeyFile;
 import io.berth.wire.NodeProof;
 import java.io.IOException;

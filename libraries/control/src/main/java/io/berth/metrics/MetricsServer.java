@@ -1,9 +1,9 @@
 package io.berth.metrics;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.berth.port.PortServer;
 import io.berth.tls.CertificateKeeper;
 import io.berth.tls.IssuedCertificate;
-import io.berth.port.PortServer;
 import io.berth.tls.TlsSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;

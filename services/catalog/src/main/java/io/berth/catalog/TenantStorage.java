@@ -2,12 +2,11 @@ package io.berth.catalog;
 
 import io.berth.client.AdminClient;
 import io.berth.client.AdminReply;
-import java.nio.file.Path;
-
 import io.berth.code.CodeClient;
 import io.berth.control.ControlException;
 import io.berth.wire.Qualifier;
 import java.io.IOException;
+import java.nio.file.Path;
 
 /** Where a cluster keeps its tenants' files, and the digest of each tenant's document. */
 public interface TenantStorage {
