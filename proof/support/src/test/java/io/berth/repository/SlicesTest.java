@@ -2,6 +2,7 @@ package io.berth.repository;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ class SlicesTest {
 
     @Test
     void shouldHaveEachLongTestClassInExactlyOneSlice() throws IOException, InterruptedException {
+        assumeTrue(Files.isDirectory(ROOT.resolve("lambda")), "the lists name tests in lambda/");
         final Set<String> longClasses = new TreeSet<>();
         for (final String file : RepositoryTidyTest.trackedFiles()) {
             final Matcher source = TEST_SOURCE.matcher(file);

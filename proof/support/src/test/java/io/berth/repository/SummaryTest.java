@@ -2,6 +2,7 @@ package io.berth.repository;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.testing.Output;
 import io.berth.testing.Program;
@@ -51,6 +52,7 @@ class SummaryTest {
 
     @Test
     void shouldListOnlyTestsThatExist() throws IOException, InterruptedException {
+        assumeTrue(Files.isDirectory(Path.of("../../lambda")), "the lists name tests in lambda/");
         final List<String> files = RepositoryTidyTest.trackedFiles();
         for (final String line : Files.readAllLines(ROOT.resolve(".ci/cannot-run"))) {
             if (!line.isEmpty() && !line.startsWith("#")) {
