@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 final class Checkout {
     private static final String LINK = "-> ";
     private static final List<String> BASICS = List.of("sh", "env", "uname");
-    private static final List<String> PREFERRED = List.of("../node_modules/.bin", "/usr/bin");
+    private static final List<String> PREFERRED = List.of("../../node_modules/.bin", "/usr/bin");
     private static final String CALL =
             """
             const file = ['.js', '.mjs', '.cjs'].map(end => process.argv[1] + end).find(require('fs').existsSync);

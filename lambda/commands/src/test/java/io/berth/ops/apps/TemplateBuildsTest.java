@@ -81,7 +81,7 @@ class TemplateBuildsTest implements BuildProgress {
     }
 
     private void offerEsbuild() throws IOException {
-        final Path local = Path.of("../node_modules/.bin/esbuild");
+        final Path local = Path.of("../../node_modules/.bin/esbuild");
         final Path found = Files.isExecutable(local) ? local : Path.of(Program.require("esbuild"));
         Files.createSymbolicLink(programs.resolve("esbuild"), found.toRealPath());
     }
