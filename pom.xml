@@ -138,6 +138,8 @@
       <dependency><groupId>io.berth</groupId><artifactId>runtimes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>front-end</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>lambda-api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>lambda-requests</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>lambda-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>event-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>http-routes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>templates</artifactId><version>${project.version}</version></dependency>
@@ -340,6 +342,7 @@
       <modules>
         <module>lambda/isolation</module>
         <module>lambda/event-client</module>
+        <module>lambda/requests</module>
         <module>lambda/images</module>
         <module>lambda/functions</module>
         <module>lambda/templates</module>
@@ -347,6 +350,7 @@
         <module>lambda/deployments</module>
         <module>lambda/runtimes</module>
         <module>lambda/api</module>
+        <module>lambda/node</module>
         <module>lambda/event-store</module>
         <module>lambda/commands</module>
         <module>proof/drills</module>

@@ -18,6 +18,7 @@
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>ops-scripts</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>event-store</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>lambda-node</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>lambda-api</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>runtimes</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>builds</artifactId></dependency>

@@ -12,6 +12,7 @@
 
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>code-store</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>lambda-requests</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <!-- The layers of container images may be compressed with zstd. -->
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>

@@ -6,7 +6,6 @@ import io.berth.cluster.PlacementClusteredService;
 import io.berth.cluster.ServiceWindow;
 import io.berth.node.access.AccessKeeper;
 import io.berth.node.aeron.PreparedResponses;
-import io.berth.node.control.HintSender;
 import io.berth.node.group.GroupContext;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.storage.CodeKeeper;
@@ -112,10 +111,9 @@ public final class PlacementContext extends GroupContext {
     protected AutoCloseable startKeepers() {
         final ClusterInitialiser initialiser = ClusterInitialiser.startFor(this);
         code = new CodeKeeper(this).start();
-        final HintSender hints = new HintSender(window, code.store()).start();
         final AccessKeeper access = AccessKeeper.startFor(this);
         final KeyWatch keys = KeyWatch.start(configuration().keys(), log());
-        return () -> CloseHelper.quietCloseAll(code, hints, access, keys, initialiser);
+        return () -> CloseHelper.quietCloseAll(code, access, keys, initialiser);
     }
 
     private ClusteredService placementService() {

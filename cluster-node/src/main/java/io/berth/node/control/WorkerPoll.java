@@ -69,6 +69,14 @@ public final class WorkerPoll<A> {
         return unanswered;
     }
 
+    /** Like {@link #ask}, for a route of the platform. Workers without it are not missed. */
+    public Map<String, String> askPlatform(
+            final List<WorkerContact> workers, final Function<String, Object> question)
+            throws IOException, InterruptedException {
+        ask(workers, question).values().removeIf(WorkerControlClient.UNKNOWN_ROUTE::equals);
+        return unanswered;
+    }
+
     private void ask(final WorkerContact contact, final byte[] question) {
         final CompletableFuture<InputStream> answer =
                 isDead(contact)

@@ -2,13 +2,13 @@ package io.berth.deploy;
 
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
-import io.berth.catalog.SecretCatalog;
 import io.berth.catalog.SiteCatalog;
 import io.berth.catalog.StoredFunction;
 import io.berth.client.FunctionInfo;
 import io.berth.events.EventClient;
 import io.berth.functions.LambdaCatalog;
 import io.berth.functions.LayerCatalog;
+import io.berth.functions.SecretCatalog;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;

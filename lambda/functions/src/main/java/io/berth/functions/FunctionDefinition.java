@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.Arn;
 import io.berth.catalog.Catalog;
 import io.berth.catalog.FunctionFiles;
-import io.berth.catalog.SecretCatalog;
 import io.berth.catalog.StoredSecret;
 import io.berth.client.FunctionSettings;
 import io.berth.code.BadCode;

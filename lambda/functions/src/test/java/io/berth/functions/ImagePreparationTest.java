@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.control.ImageRequest;
-import io.berth.control.ImageRequest.Progress;
 import io.berth.errors.Failure;
+import io.berth.requests.ImageRequest;
+import io.berth.requests.ImageRequest.Progress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

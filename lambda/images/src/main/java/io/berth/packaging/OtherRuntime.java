@@ -1,7 +1,7 @@
 package io.berth.packaging;
 
 import io.berth.code.FunctionRuntime;
-import io.berth.control.RuntimeInventory;
+import io.berth.requests.RuntimeInventory;
 import java.util.Map;
 import java.util.Optional;
 

@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -29,6 +31,7 @@ public final class MasterKeyFile {
     private static final int HEAD_BYTES = 32;
     private static final int ATTEMPTS = 3;
     private static final long ATTEMPT_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final Map<Path, MasterKeyFile> SHARED = new ConcurrentHashMap<>();
 
     private final Path file;
     private String readText;
@@ -36,6 +39,11 @@ public final class MasterKeyFile {
 
     public MasterKeyFile(final Path file) {
         this.file = file;
+    }
+
+    /** Returns this process's one instance for a file, whose readers wait for {@link #replace}. */
+    public static MasterKeyFile shared(final Path file) {
+        return SHARED.computeIfAbsent(file, MasterKeyFile::new);
     }
 
     public boolean exists() {

@@ -174,7 +174,8 @@ public final class AnyNode {
                 .orElse(null);
     }
 
-    static IOException summary(final Map<String, IOException> failures) {
+    /** Returns a refusal among the failures of {@link #first}, or else all their reasons. */
+    public static IOException summary(final Map<String, IOException> failures) {
         final StringJoiner reasons = new StringJoiner("; ");
         IOException refusal = null;
         for (final Map.Entry<String, IOException> node : failures.entrySet()) {

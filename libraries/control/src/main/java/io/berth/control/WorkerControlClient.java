@@ -35,6 +35,9 @@ import org.agrona.CloseHelper;
  * on first use. Thread-safe.
  */
 public final class WorkerControlClient {
+    /** The reason that a worker gives for a path that it does not serve. */
+    public static final String UNKNOWN_ROUTE = "its version does not know this request";
+
     private static final Duration CONNECT = Duration.ofSeconds(2);
     private static final Duration HANDSHAKE = Duration.ofSeconds(5);
     private static final Duration READ = Duration.ofSeconds(30);

@@ -14,4 +14,7 @@ public record LogLine(
         String function,
         String invocationId,
         String requestId,
-        String text) {}
+        String text) {
+    /** Function logs truncate request IDs to this length. */
+    public static final int MOST_ID_LENGTH = 128;
+}

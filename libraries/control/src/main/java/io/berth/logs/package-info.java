@@ -1,2 +1,2 @@
-/** Queries for function logs and their responses, shared by workers, nodes and tools. */
+/** The lines of function logs, and the notes that front ends add to them. */
 package io.berth.logs;

@@ -204,12 +204,12 @@ public final class ClusterStartCommand extends ReportingCommand {
     }
 
     /** Leaves the start of the event store's members to the caller. */
-    void leaveEventStore() {
+    public void leaveEventStore() {
         startsEventStore = false;
     }
 
     /** A user who waits for a first call gains nothing from compiled code. */
-    void skipWaitForWarmUp() {
+    public void skipWaitForWarmUp() {
         warmUp = Duration.ZERO;
     }
 

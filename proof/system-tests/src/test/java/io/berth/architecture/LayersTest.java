@@ -80,32 +80,34 @@ class LayersTest {
             control       common sbe-schemas
             client        common sbe-schemas media-driver
             code-store    BASE
-            images        BASE code-store
+            requests      BASE
+            images        BASE code-store requests
             http-routes   BASE
             event-client  BASE client
             invoker       BASE client
             templates     BASE code-store images event-client http-routes
             builds        BASE code-store images templates
             catalog       BASE client code-store http-routes
-            functions     BASE client code-store images event-client catalog
+            functions     BASE client code-store images event-client catalog requests
             deployments   BASE client code-store event-client http-routes catalog templates
-            deployments   images functions
+            deployments   images functions requests
             authority     BASE
             cluster-node  BASE code-store authority
             registry      BASE client code-store http-routes catalog authority cluster-node
+            node          BASE code-store catalog authority cluster-node registry requests
             worker        BASE client function-api
-            runtimes      BASE client code-store event-client function-api isolation worker images
+            runtimes      BASE client code-store event-client function-api isolation worker images requests
             front-end     BASE client code-store http-routes catalog invoker
             api           BASE client code-store event-client http-routes catalog invoker
-            api           front-end templates deployments images functions
+            api           front-end templates deployments images functions requests
             event-store   BASE client code-store event-client catalog invoker authority cluster-node
-            event-store   images functions registry
+            event-store   images functions registry requests
             relay         BASE client worker front-end
             test-cluster  BASE client code-store function-api cluster-node worker
             worker-library BASE client function-api worker
             ops-scripts   BASE client code-store http-routes catalog authority cluster-node worker front-end registry relay
             commands      BASE client code-store event-client http-routes catalog templates images builds deployments
-            commands      api isolation functions runtimes cluster-node worker front-end event-store ops-scripts
+            commands      api isolation functions runtimes cluster-node worker front-end event-store ops-scripts requests
             history       worker
             benchmarks    PROOF
             simulation    PROOF worker history

@@ -44,6 +44,11 @@ public record StoredSecret(String archive, String changed, String identity) {
         return secrets;
     }
 
+    /** Returns what a value is encrypted for. A name has no space, so no two are equal. */
+    public static String purpose(final String tenant, final String name) {
+        return "secret " + name + ' ' + tenant;
+    }
+
     /** Returns the command that sets a secret. */
     public static String command(final String tenant, final String name) {
         return "berth secrets set "

@@ -18,7 +18,6 @@ import io.berth.registry.node.OwnNode;
 import io.berth.registry.restart.WorkerRestartRoute;
 import io.berth.registry.restore.RevocationKeeper;
 import io.berth.registry.rotation.RotationRoutes;
-import io.berth.registry.secrets.SecretRoutes;
 import io.berth.registry.tls.CertificateRoute;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +50,6 @@ public final class Registry implements NodeExtension {
         node.onStart(context);
         revocations.start();
         new AccessRoutes(node).addTo(control);
-        new SecretRoutes(node).addTo(control);
         new LeaveRoutes(node).addTo(control);
         control.route(WorkerRestartRoute.PATH, new WorkerRestartRoute(node));
         new RotationRoutes(node).addTo(control);

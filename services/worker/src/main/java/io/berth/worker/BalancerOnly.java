@@ -1,19 +1,16 @@
 package io.berth.worker;
 
 import io.berth.config.ProcessProperties;
-import io.berth.control.ControlJson;
-import io.berth.control.RuntimeInventory;
-import io.berth.control.SecretClient;
 import io.berth.errors.Errors;
 import io.berth.kernel.LauncherCpu;
 import io.berth.worker.control.WorkerRoute;
 import io.berth.worker.load.ProcessHost;
+import io.berth.worker.logs.FunctionLogs;
 import io.berth.worker.protocol.WorkerSettings;
 import io.berth.worker.sandbox.ActiveSandbox;
 import io.berth.worker.sandbox.JarHandlers;
 import io.berth.worker.usage.Metering;
 import io.netty.channel.EventLoop;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -80,22 +77,9 @@ final class BalancerOnly implements WorkerPlatform, WorkerPlatform.Running, Proc
         return null;
     }
 
-    /** The nodes of a cluster that has the platform elsewhere ask every worker. */
     @Override
-    public Map<String, WorkerRoute> routes() {
-        // No sandbox here has a secret, so each change is confirmed with its own number.
-        return Map.of(
-                SecretClient.ANNOUNCE, CompletableFuture::completedFuture,
-                RuntimeInventory.PATH, BalancerOnly::noRuntimes);
-    }
-
-    private static CompletableFuture<byte[]> noRuntimes(final byte[] question) {
-        try {
-            return CompletableFuture.completedFuture(
-                    ControlJson.write(new RuntimeInventory(List.of(), true, List.of(), false)));
-        } catch (final IOException problem) {
-            return CompletableFuture.failedFuture(problem);
-        }
+    public Map<String, WorkerRoute> routes(final FunctionLogs logs) {
+        return Map.of();
     }
 
     @Override

@@ -12,8 +12,6 @@ import io.berth.control.NodeListWatch;
 import io.berth.control.SelfRestart;
 import io.berth.control.activity.ActivityQuery;
 import io.berth.logs.LogNote;
-import io.berth.logs.LogQuery;
-import io.berth.logs.LogScan;
 import io.berth.metrics.MetricsServer;
 import io.berth.repeat.AttemptQuery;
 import io.berth.tls.ClusterTls;
@@ -37,7 +35,6 @@ import io.berth.worker.history.SourceKind;
 import io.berth.worker.load.HostMemory;
 import io.berth.worker.load.LoadMeter;
 import io.berth.worker.logs.FunctionLogs;
-import io.berth.worker.logs.LogsRoute;
 import io.berth.worker.logs.NotesRoute;
 import io.berth.worker.protocol.HaltReason;
 import io.berth.worker.protocol.ServerOffer;
@@ -282,10 +279,7 @@ public final class BerthWorker {
             final Metering metering,
             final ControlTls tls,
             final ProcessLog log) {
-        final Map<String, WorkerRoute> routes = new HashMap<>(platform.routes());
-        final LogsRoute logsRoute = new LogsRoute(parts.logs, context.settings().name());
-        routes.put(LogQuery.PATH, logsRoute);
-        routes.put(LogScan.PATH, logsRoute::answerScan);
+        final Map<String, WorkerRoute> routes = new HashMap<>(platform.routes(parts.logs));
         routes.put(LogNote.PATH, new NotesRoute(parts.logs));
         routes.put(ActivityQuery.PATH, metering::answer);
         routes.put(SelfRestart.PATH, restart::answer);

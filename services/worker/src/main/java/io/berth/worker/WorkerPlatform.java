@@ -3,6 +3,7 @@ package io.berth.worker;
 import io.berth.config.ProcessProperties;
 import io.berth.worker.control.WorkerRoute;
 import io.berth.worker.load.ProcessHost;
+import io.berth.worker.logs.FunctionLogs;
 import io.berth.worker.protocol.WorkerSettings;
 import io.berth.worker.sandbox.ActiveSandbox;
 import io.berth.worker.sandbox.JarHandlers;
@@ -52,7 +53,7 @@ public interface WorkerPlatform {
         JarHandlers.Store storedJars();
 
         /** Returns the additional routes of the control port, by path. */
-        Map<String, WorkerRoute> routes();
+        Map<String, WorkerRoute> routes(FunctionLogs logs);
 
         /** Returns a new recipient of the counts of functions. */
         Metering.Sink usage();

@@ -11,8 +11,8 @@ import io.berth.front.http.Routes;
 import io.berth.front.page.PageRoutes;
 import io.berth.front.page.SharedQuery;
 import io.berth.json.Json;
-import io.berth.logs.LogPage;
-import io.berth.logs.LogQuery;
+import io.berth.logs.search.LogPage;
+import io.berth.logs.search.LogQuery;
 import java.io.IOException;
 import java.util.Map;
 

@@ -4,7 +4,7 @@ import io.berth.aws.Arn;
 import io.berth.front.control.Input;
 import io.berth.front.http.Caller;
 import io.berth.front.http.LambdaError;
-import io.berth.logs.LogScan;
+import io.berth.logs.search.LogScan;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -3,7 +3,7 @@ package io.berth.front.logs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.front.http.LambdaError;
-import io.berth.logs.LogPosition;
+import io.berth.logs.search.LogPosition;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -24,7 +24,7 @@ import io.berth.ops.cli.HostOptions;
 import io.berth.ops.cli.Output;
 import io.berth.ops.code.BuildOptions;
 import io.berth.ops.code.ChangeWatch;
-import io.berth.ops.command.LocalStart;
+import io.berth.ops.code.LocalStart;
 import io.berth.ops.output.ProgressLine;
 import io.berth.templates.Addresses;
 import io.berth.templates.Application;

@@ -1,10 +1,10 @@
 package io.berth.ops.apps;
 
 import io.berth.code.FunctionRuntime;
-import io.berth.control.RuntimeInventory;
 import io.berth.deploy.AppCluster;
 import io.berth.ops.runtimes.RuntimeAdvice;
 import io.berth.packaging.OtherRuntime;
+import io.berth.requests.RuntimeInventory;
 import io.berth.templates.Application;
 import io.berth.templates.FunctionSpec;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.berth.ops.logs;
 
 import io.berth.control.ControlException;
-import io.berth.logs.LogPage;
-import io.berth.logs.LogQuery;
-import io.berth.logs.NewestLines;
+import io.berth.logs.search.LogPage;
+import io.berth.logs.search.LogQuery;
+import io.berth.logs.search.NewestLines;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.berth.ops.logs;
 
 import io.berth.config.ProcessLog;
 import io.berth.logs.LogLine;
-import io.berth.logs.LogPage;
-import io.berth.logs.LogText;
+import io.berth.logs.search.LogPage;
+import io.berth.logs.search.LogText;
 import io.berth.ops.cli.Output;
 import io.berth.text.PlainText;
 import java.time.Instant;

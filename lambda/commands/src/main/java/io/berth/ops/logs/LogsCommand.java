@@ -6,10 +6,11 @@ import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
-import io.berth.logs.LogPage;
-import io.berth.logs.LogQuery;
-import io.berth.logs.LogSelection;
-import io.berth.logs.NewestLines;
+import io.berth.logs.LogLine;
+import io.berth.logs.search.LogPage;
+import io.berth.logs.search.LogQuery;
+import io.berth.logs.search.LogSelection;
+import io.berth.logs.search.NewestLines;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ConnectOptions;
@@ -214,7 +215,7 @@ public final class LogsCommand extends ReportingCommand {
         Checks.check(most >= 0 && most <= NewestLines.MOST_LINES, "--lines is 0 to 10000");
         final String id = call == null ? "" : call.strip().replace("\"", "");
         Checks.check(
-                call == null || !id.isEmpty() && id.length() <= LogQuery.MOST_ID_LENGTH,
+                call == null || !id.isEmpty() && id.length() <= LogLine.MOST_ID_LENGTH,
                 "--invocation must be an ID of 1 to 128 characters");
         final long afterMs = since == null ? 0 : System.currentTimeMillis() - since.toMillis();
         Checks.check(

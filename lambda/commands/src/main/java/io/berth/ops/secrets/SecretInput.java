@@ -3,11 +3,11 @@ package io.berth.ops.secrets;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.config.TextFile;
-import io.berth.control.SecretClient;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.output.ProgressLine;
+import io.berth.requests.SecretClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

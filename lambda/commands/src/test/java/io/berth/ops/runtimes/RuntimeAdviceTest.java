@@ -2,10 +2,10 @@ package io.berth.ops.runtimes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.berth.control.RuntimeInventory;
-import io.berth.control.RuntimeInventory.Entry;
 import io.berth.packaging.Archive;
 import io.berth.packaging.SourceTree;
+import io.berth.requests.RuntimeInventory;
+import io.berth.requests.RuntimeInventory.Entry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

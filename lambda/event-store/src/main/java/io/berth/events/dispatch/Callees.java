@@ -1,9 +1,9 @@
 package io.berth.events.dispatch;
 
-import io.berth.control.FunctionCapacity;
 import io.berth.events.Target;
 import io.berth.events.state.Event;
 import io.berth.events.state.RunResult;
+import io.berth.requests.FunctionCapacity;
 import java.util.function.Consumer;
 
 /** The placement cluster, as the dispatcher uses it. No method blocks. */

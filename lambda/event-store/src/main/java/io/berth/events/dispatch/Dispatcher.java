@@ -1,6 +1,5 @@
 package io.berth.events.dispatch;
 
-import io.berth.control.FunctionCapacity;
 import io.berth.events.InvokeConfig;
 import io.berth.events.NewEvent;
 import io.berth.events.Outcome;
@@ -11,6 +10,7 @@ import io.berth.events.state.EventMachine;
 import io.berth.events.state.EventView;
 import io.berth.events.state.Header;
 import io.berth.events.state.RunResult;
+import io.berth.requests.FunctionCapacity;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;

@@ -1,6 +1,6 @@
 package io.berth.events.dispatch;
 
-import io.berth.control.FunctionCapacity;
+import io.berth.requests.FunctionCapacity;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.Queue;

@@ -1,7 +1,6 @@
 package io.berth.events.member;
 
 import io.aeron.Aeron;
-import io.berth.control.FunctionCapacity;
 import io.berth.events.Broker;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
@@ -23,6 +22,7 @@ import io.berth.events.state.LogEntry;
 import io.berth.events.state.RunResult;
 import io.berth.events.state.StoredFormat;
 import io.berth.events.state.TenantRow;
+import io.berth.requests.FunctionCapacity;
 import io.berth.transport.WaitingIdleStrategy;
 import java.io.IOException;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package io.berth.events.member;
 
-import io.berth.control.ProvisionedMemory;
 import io.berth.events.dispatch.EventLog;
 import io.berth.events.state.Command;
 import io.berth.events.usage.Usage;
 import io.berth.events.usage.UsageReport;
+import io.berth.requests.ProvisionedMemory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -15,7 +15,6 @@ import io.berth.node.group.GroupMember;
 import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeStartException;
-import io.berth.node.repair.CheckpointFetch;
 import io.berth.node.repair.ExternalState;
 import io.berth.node.repair.NodeRepair;
 import io.berth.node.storage.DiskSpace;

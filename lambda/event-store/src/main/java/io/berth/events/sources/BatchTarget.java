@@ -1,10 +1,10 @@
 package io.berth.events.sources;
 
-import io.berth.control.FunctionCapacity;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
 import io.berth.events.state.Command;
 import io.berth.events.state.RunResult;
+import io.berth.requests.FunctionCapacity;
 import java.util.concurrent.CompletableFuture;
 
 /**

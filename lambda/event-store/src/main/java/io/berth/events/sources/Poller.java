@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.concurrent.BackgroundThread;
 import io.berth.concurrent.Throttle;
-import io.berth.control.FunctionCapacity;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
 import io.berth.events.filter.RecordFilter;
 import io.berth.events.state.RunResult;
+import io.berth.requests.FunctionCapacity;
 import java.lang.ref.SoftReference;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;

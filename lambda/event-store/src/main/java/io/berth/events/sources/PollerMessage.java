@@ -2,13 +2,13 @@ package io.berth.events.sources;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import io.berth.control.FunctionCapacity;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
 import io.berth.events.state.Command;
 import io.berth.events.state.RunResult;
+import io.berth.requests.FunctionCapacity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.berth.events.sources;
 
-import io.berth.control.FunctionCapacity;
 import io.berth.events.state.Event;
 import io.berth.events.state.RunResult;
+import io.berth.requests.FunctionCapacity;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 

@@ -1,13 +1,13 @@
 package io.berth.events.sources;
 
 import io.berth.concurrent.TenantPool;
-import io.berth.control.FunctionCapacity;
 import io.berth.events.Broker;
 import io.berth.events.QueueArn;
 import io.berth.events.dispatch.Dispatcher;
 import io.berth.events.state.Event;
 import io.berth.events.state.QueueMessage;
 import io.berth.events.state.RunResult;
+import io.berth.requests.FunctionCapacity;
 import io.berth.wire.TraceHeader;
 import java.io.IOException;
 import java.util.HashMap;

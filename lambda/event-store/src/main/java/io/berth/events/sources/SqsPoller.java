@@ -1,10 +1,10 @@
 package io.berth.events.sources;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.berth.control.FunctionCapacity;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
 import io.berth.events.state.RunResult;
+import io.berth.requests.FunctionCapacity;
 import io.berth.wire.TraceHeader;
 import java.util.ArrayDeque;
 import java.util.BitSet;

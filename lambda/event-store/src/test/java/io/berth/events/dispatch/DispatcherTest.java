@@ -2,7 +2,6 @@ package io.berth.events.dispatch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.berth.control.FunctionCapacity;
 import io.berth.events.NewEvent;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
@@ -12,6 +11,7 @@ import io.berth.events.state.EventMachine;
 import io.berth.events.state.LogEntry;
 import io.berth.events.state.MemoryStore;
 import io.berth.events.state.RunResult;
+import io.berth.requests.FunctionCapacity;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;

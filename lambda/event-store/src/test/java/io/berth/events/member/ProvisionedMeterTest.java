@@ -2,8 +2,8 @@ package io.berth.events.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.berth.control.ProvisionedMemory;
 import io.berth.events.state.Command;
+import io.berth.requests.ProvisionedMemory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

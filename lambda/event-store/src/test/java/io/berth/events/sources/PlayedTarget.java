@@ -2,10 +2,10 @@ package io.berth.events.sources;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.berth.control.FunctionCapacity;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
 import io.berth.events.Target;
+import io.berth.requests.FunctionCapacity;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;

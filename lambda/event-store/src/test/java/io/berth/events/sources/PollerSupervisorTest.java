@@ -1,12 +1,12 @@
 package io.berth.events.sources;
 
-import io.berth.control.FunctionCapacity;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
 import io.berth.events.state.Command;
 import io.berth.events.state.RunResult;
+import io.berth.requests.FunctionCapacity;
 import io.berth.testing.Eventually;
 import io.berth.testing.Program;
 import java.io.IOException;

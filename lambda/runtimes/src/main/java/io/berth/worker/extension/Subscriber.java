@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.isolation.Guest;
 import io.berth.json.JsonText;
-import io.berth.worker.logs.LogLevel;
-import io.berth.worker.logs.PlatformEvent;
+import io.berth.worker.output.LogLevel;
+import io.berth.worker.output.PlatformEvent;
 import io.netty.channel.EventLoop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -3,16 +3,20 @@ package io.berth.worker.lambda;
 import io.berth.code.CodeClient;
 import io.berth.config.ProcessProperties;
 import io.berth.control.AnyNode;
-import io.berth.control.CodeHint;
-import io.berth.control.ImageRequest;
-import io.berth.control.RuntimeInventory;
-import io.berth.control.SecretClient;
 import io.berth.events.EventClient;
+import io.berth.logs.search.LogQuery;
+import io.berth.logs.search.LogScan;
+import io.berth.requests.CodeHint;
+import io.berth.requests.ImageRequest;
+import io.berth.requests.RuntimeInventory;
+import io.berth.requests.SecretClient;
 import io.berth.worker.WorkerContext;
 import io.berth.worker.WorkerPlatform;
 import io.berth.worker.billing.UsageRecorder;
 import io.berth.worker.control.WorkerRoute;
 import io.berth.worker.load.ProcessHost;
+import io.berth.worker.logs.FunctionLogs;
+import io.berth.worker.output.LogsRoute;
 import io.berth.worker.process.ImageLoader;
 import io.berth.worker.process.Prefetcher;
 import io.berth.worker.process.ProcessSandboxes;
@@ -114,8 +118,11 @@ public record LambdaWorker(ProcessSettings settings) implements WorkerPlatform {
         }
 
         @Override
-        public Map<String, WorkerRoute> routes() {
+        public Map<String, WorkerRoute> routes(final FunctionLogs logs) {
+            final LogsRoute search = new LogsRoute(logs, context.settings().name());
             return Map.ofEntries(
+                    Map.entry(LogQuery.PATH, search),
+                    Map.entry(LogScan.PATH, search::answerScan),
                     Map.entry(CodeHint.PATH, new Prefetcher(sandboxes, settings)),
                     Map.entry(ImageRequest.PATH, new ImageLoader(sandboxes::prepare)),
                     Map.entry(RuntimeInventory.PATH, new InventoryRoute(settings.runtimes())),

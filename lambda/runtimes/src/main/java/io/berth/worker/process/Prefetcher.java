@@ -1,7 +1,7 @@
 package io.berth.worker.process;
 
 import io.berth.concurrent.BackgroundThread;
-import io.berth.control.CodeHint;
+import io.berth.requests.CodeHint;
 import io.berth.worker.control.WorkerRoute;
 import java.io.IOException;
 import java.util.HashSet;

@@ -7,7 +7,7 @@ import io.berth.worker.extension.Extensions;
 import io.berth.worker.extension.Shutdown;
 import io.berth.worker.extension.Shutdown.Reason;
 import io.berth.worker.extension.Telemetry;
-import io.berth.worker.logs.PlatformEvent;
+import io.berth.worker.output.PlatformEvent;
 import io.berth.worker.sandbox.NoticeQueue;
 import io.berth.worker.sandbox.Run;
 import io.berth.worker.sandbox.RunLog;

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.concurrent.BackgroundThread;
 import io.berth.control.ControlException;
-import io.berth.control.SecretSource;
-import io.berth.control.SecretSource.Check;
-import io.berth.control.SecretSource.Document;
-import io.berth.control.SecretSource.Open;
-import io.berth.control.SecretSource.Opened;
-import io.berth.control.SecretSource.Revision;
+import io.berth.requests.SecretSource;
+import io.berth.requests.SecretSource.Check;
+import io.berth.requests.SecretSource.Document;
+import io.berth.requests.SecretSource.Open;
+import io.berth.requests.SecretSource.Opened;
+import io.berth.requests.SecretSource.Revision;
 import io.berth.worker.control.WorkerRoute;
 import java.io.IOException;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.berth.worker.runtime;
 import io.berth.code.FunctionRuntime;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.control.ControlJson;
-import io.berth.control.RuntimeInventory;
+import io.berth.requests.RuntimeInventory;
 import io.berth.worker.control.WorkerRoute;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.berth.worker.process;
 
 import io.berth.code.SecretReference;
-import io.berth.control.SecretSource;
+import io.berth.requests.SecretSource;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.berth.worker.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.control.ControlJson;
-import io.berth.control.ImageRequest;
-import io.berth.control.ImageRequest.Progress;
+import io.berth.requests.ImageRequest;
+import io.berth.requests.ImageRequest.Progress;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -3,7 +3,7 @@ package io.berth.worker.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.control.CodeHint;
+import io.berth.requests.CodeHint;
 import io.berth.worker.sandbox.SandboxHost;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.berth.simulation.events;
 
-import io.berth.control.FunctionCapacity;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
 import io.berth.events.dispatch.Callees;
 import io.berth.events.state.Command;
 import io.berth.events.state.Event;
 import io.berth.events.state.RunResult;
+import io.berth.requests.FunctionCapacity;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;

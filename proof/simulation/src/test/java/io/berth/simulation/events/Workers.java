@@ -1,8 +1,8 @@
 package io.berth.simulation.events;
 
-import io.berth.control.FunctionCapacity;
 import io.berth.events.Target;
 import io.berth.events.state.RunResult;
+import io.berth.requests.FunctionCapacity;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;

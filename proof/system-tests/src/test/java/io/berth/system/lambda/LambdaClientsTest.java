@@ -19,7 +19,7 @@ import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKey;
 import io.berth.front.access.AccessKeys;
 import io.berth.json.Json;
-import io.berth.logs.LogQuery;
+import io.berth.logs.search.LogQuery;
 import io.berth.ops.local.PropertiesFile;
 import io.berth.proof.harness.Harness;
 import io.berth.system.TestCluster;

@@ -48,7 +48,7 @@ public final class OwnNode {
     public OwnNode(final NodeConfiguration configuration, final Consumer<String> log) {
         this.configuration = configuration;
         this.log = log;
-        masterKey = new MasterKeyFile(configuration.access().masterKey());
+        masterKey = MasterKeyFile.shared(configuration.access().masterKey());
     }
 
     public void onStart(final GroupContext started) {

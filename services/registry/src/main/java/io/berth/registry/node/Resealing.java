@@ -4,10 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.authority.MasterKey;
+import io.berth.catalog.StoredSecret;
+import io.berth.catalog.TenantDocuments;
 import io.berth.catalog.TenantStorage;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -58,6 +61,33 @@ public final class Resealing {
             entry.put("archive", storage.put(tenant, next.getBytes(UTF_8)));
         }
         return !next.equals(sealed);
+    }
+
+    /**
+     * Encrypts a tenant's secrets again. Their sandboxes keep running, because the identities stay.
+     */
+    public void ofSecrets(final TenantDocuments documents, final String tenant) throws IOException {
+        documents.change(
+                tenant,
+                StoredSecret.SECTION,
+                section -> {
+                    boolean hasChanged = false;
+                    for (final Map.Entry<String, StoredSecret> secret :
+                            StoredSecret.allIn(section).entrySet()) {
+                        final String name = secret.getKey();
+                        final ObjectNode entry =
+                                section.withObjectProperty(name)
+                                        .put(StoredSecret.FIRST, secret.getValue().identity());
+                        hasChanged |=
+                                ofFile(
+                                        "the secret " + name + " of tenant " + tenant,
+                                        StoredSecret.purpose(tenant, name),
+                                        documents.storage(),
+                                        tenant,
+                                        entry);
+                    }
+                    return hasChanged ? "encrypt-again:secrets" : null;
+                });
     }
 
     public int count() {

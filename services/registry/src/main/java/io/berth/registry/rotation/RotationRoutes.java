@@ -27,7 +27,6 @@ import io.berth.registry.node.Resealing;
 import io.berth.registry.node.SealedFiles;
 import io.berth.registry.rotation.RotationMessages.KeyStatus;
 import io.berth.registry.rotation.RotationMessages.Resealed;
-import io.berth.registry.secrets.SecretRoutes;
 import io.berth.storage.Sha256;
 import io.berth.tls.Trust;
 import io.berth.wire.Grant;
@@ -228,7 +227,7 @@ public final class RotationRoutes {
     private void reseal(final TenantDocuments documents, final String tenant, final Resealing pass)
             throws IOException {
         if (!tenant.equals(NameText.CLUSTER_TENANT)) {
-            SecretRoutes.reseal(documents, tenant, pass);
+            pass.ofSecrets(documents, tenant);
             return;
         }
         new AccessCatalog(documents.storage()).reseal(pass);

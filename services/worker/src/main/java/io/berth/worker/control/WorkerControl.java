@@ -1,6 +1,7 @@
 package io.berth.worker.control;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.berth.control.WorkerControlClient;
 import io.berth.errors.Errors;
 import io.berth.port.PortServer;
 import io.berth.tls.IssuedCertificate;
@@ -105,10 +106,7 @@ public final class WorkerControl implements AutoCloseable {
         } else if (!gate.admits(exchange.getRequestHeaders()::getFirst, path, question)) {
             refuse(exchange, HttpURLConnection.HTTP_FORBIDDEN, NodeGate.STRANGER);
         } else if (!routes.containsKey(path)) {
-            refuse(
-                    exchange,
-                    HttpURLConnection.HTTP_NOT_FOUND,
-                    "its version does not know this request");
+            refuse(exchange, HttpURLConnection.HTTP_NOT_FOUND, WorkerControlClient.UNKNOWN_ROUTE);
         } else {
             final CompletableFuture<byte[]> answer = ask(routes.get(path), question);
             PortServer.defer(exchange, answer, same -> respond(same, answer));

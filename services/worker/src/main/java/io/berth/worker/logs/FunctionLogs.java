@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  */
 public final class FunctionLogs implements AutoCloseable {
     /** Most bytes of one file. */
-    static final long MAX_FILE_BYTES = 4L << 20;
+    public static final long MAX_FILE_BYTES = 4L << 20;
 
     /** Beyond so many files, those go that were written to least recently and are not in use. */
     static final int MAX_FILES = 128;
@@ -58,7 +58,8 @@ public final class FunctionLogs implements AutoCloseable {
                 LogWriter.on(executor));
     }
 
-    FunctionLogs(
+    /** Creates logs with other limits, time or threads, as tests need them. */
+    public FunctionLogs(
             final Path directory,
             final long maxFileBytes,
             final int maxFiles,
@@ -135,12 +136,18 @@ public final class FunctionLogs implements AutoCloseable {
                 + ".log";
     }
 
-    LogClock clock() {
-        return clock;
+    /** Returns the epoch time that a line would get now. */
+    public long nowMs() {
+        return clock.nowMs();
+    }
+
+    /** Returns the current epoch time, which no further line gets. */
+    public long seal() {
+        return clock.seal();
     }
 
     /** Has the file of a function say what was left out of it. */
-    void tellLeftOut(final String functionName, final long functionId) {
+    public void tellLeftOut(final String functionName, final long functionId) {
         final FunctionLog log = inUse.get(fileName(functionName, functionId));
         if (log != null) {
             log.tellLeftOut();
@@ -148,7 +155,8 @@ public final class FunctionLogs implements AutoCloseable {
     }
 
     /** The files of a function as they are now, the newer one first; to be closed. */
-    List<LinesBackwards> read(final String functionName, final long functionId) throws IOException {
+    public List<LinesBackwards> read(final String functionName, final long functionId)
+            throws IOException {
         final String name = fileName(functionName, functionId);
         try {
             return retain(name).read();

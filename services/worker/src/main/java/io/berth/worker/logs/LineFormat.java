@@ -2,7 +2,6 @@ package io.berth.worker.logs;
 
 import io.berth.config.ProcessLog;
 import io.berth.logs.LogLine;
-import io.berth.logs.LogQuery;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -24,7 +23,7 @@ public final class LineFormat {
     private long timeMs;
 
     /** Returns whether a line has room for a byte. A long line is cut between two characters. */
-    static boolean fits(final int length, final byte next) {
+    public static boolean fits(final int length, final byte next) {
         return length < MAX_TEXT_BYTES - (Tail.continuesCharacter(next) ? 0 : 3);
     }
 
@@ -40,7 +39,7 @@ public final class LineFormat {
     static byte[] label(final LoggedCall call) {
         final StringBuilder label = new StringBuilder("\t").append(call.placedId()).append('\t');
         final String id = call.requestId();
-        for (int i = 0; i < Math.min(id.length(), LogQuery.MOST_ID_LENGTH); i++) {
+        for (int i = 0; i < Math.min(id.length(), LogLine.MOST_ID_LENGTH); i++) {
             label.append(
                     Character.isISOControl(id.charAt(i))
                                     || Character.getType(id.charAt(i)) == Character.FORMAT

@@ -47,7 +47,7 @@ public final class LinesBackwards implements AutoCloseable {
     }
 
     /** Returns the first bytes of the file, which are enough for the time of its first line. */
-    String beginning() throws IOException {
+    public String beginning() throws IOException {
         final byte[] bytes = new byte[(int) Math.min(file.length(), BEGINNING_BYTES)];
         file.seek(0);
         file.readFully(bytes);

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Runs the writes of all function logs, so that no thread that serves calls waits for the disk. It
  * also bounds the memory of the lines that wait. Thread safe.
  */
-final class LogWriter {
+public final class LogWriter {
     static final long MAX_PENDING_BYTES = 24 << 20;
 
     private static final long DELAY_MS = 50;
@@ -19,7 +19,7 @@ final class LogWriter {
     private final Executor immediate;
     private final AtomicLong pendingBytes = new AtomicLong();
 
-    LogWriter(final Executor delayed, final Executor immediate) {
+    public LogWriter(final Executor delayed, final Executor immediate) {
         this.delayed = delayed;
         this.immediate = immediate;
     }

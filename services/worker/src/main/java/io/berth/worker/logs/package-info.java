@@ -1,2 +1,2 @@
-/** What functions print: bounded files, the tail of a call, and reading the files for a node. */
+/** What functions print: bounded files, and the tail of a call. */
 package io.berth.worker.logs;

@@ -9,18 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.berth.logs.LogLine;
-import io.berth.logs.NewestLines;
-import io.berth.logs.WorkerLogQuery;
-import io.berth.logs.WorkerLogQuery.Answer;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -72,25 +68,7 @@ class FunctionLogsTest {
                 "T starting\nT\t11\treq-a\tone\nT\t11\treq-a\ttwo\nT \t11\treq-a\tposing\n"
                         .replace("T", "2027-01-15T08:00:00.000Z"),
                 Files.readString(directory.resolve("f-1.log")));
-        assertEquals(List.of("one", "two"), texts(find("11", 0, 10)));
-        assertEquals(List.of("one", "two"), texts(find("REQ-A", 0, 10)));
-        assertEquals(List.of("one", "two"), texts(find("req", 0, 10)));
-        assertEquals(List.of(), texts(find("re", 0, 10)));
-    }
-
-    @Test
-    void shouldFindAStackTraceThatIsPrintedAfterTheResponse() throws IOException {
-        final Call call = new Call(14, "0a1b2c3d-late", false);
-        log.begin(call);
-        print(log, "GET /\n");
-        log.end(call);
-        print(log, "timer\n  of no call\n0a1b2c3d-late\tERROR\tboom\n    at a\n    at b\n");
-        print(log, "ffffffff-other\tERROR\tother\n    at c\n");
-
-        assertEquals(
-                List.of("GET /", "0a1b2c3d-late\tERROR\tboom", "    at a", "    at b"),
-                texts(find("0a1b2c3d", 0, 10)));
-        assertEquals(List.of("    at a", "    at b"), texts(find("0a1b2c3d-late", 0, 2)));
+        assertEquals(List.of("one", "two"), textsOf("11"));
     }
 
     @Test
@@ -106,9 +84,7 @@ class FunctionLogsTest {
 
         assertEquals(
                 List.of("x?y?z between", "req-b by req-b", " by either", "req-a trace"),
-                find("", 0, 10).lines().stream()
-                        .map(line -> line.requestId() + " " + line.text())
-                        .toList());
+                lines().stream().map(line -> line.requestId() + " " + line.text()).toList());
         assertEquals(0, log.end(SECOND).length);
     }
 
@@ -119,8 +95,8 @@ class FunctionLogsTest {
         print(log, text);
 
         assertEquals("€".repeat(1_365), new String(log.end(FIRST), UTF_8));
-        assertEquals(3, find("", 0, 10).lines().size());
-        assertEquals(text, String.join("", texts(find("", 0, 10))));
+        assertEquals(3, lines().size());
+        assertEquals(text, String.join("", texts()));
     }
 
     @Test
@@ -153,19 +129,17 @@ class FunctionLogsTest {
         assertTrue(print(log, "calm again\n"));
 
         assertEquals(FunctionLog.BURST_BYTES, taken * 10_000, 50_000);
+        final List<String> texts = texts();
         assertLinesMatch(
                 List.of(
                         "berth: " + ((2_000 - taken) * 10_000 + 4) + " bytes left out.*",
                         "timed out",
                         "calm again"),
-                texts(find("", 0, 3)));
+                texts.subList(texts.size() - 3, texts.size()));
         assertEquals(List.of("f-1.log", "f-1.log.1", "quiet-2.log"), names());
         for (final String name : names()) {
             assertTrue(Files.size(directory.resolve(name)) <= FunctionLogs.MAX_FILE_BYTES);
         }
-        final Answer most = find("", 0, NewestLines.MOST_LINES);
-        assertTrue(most.cut());
-        assertEquals(NewestLines.MOST_CHARS / 9_999 + 3, most.lines().size());
     }
 
     @Test
@@ -198,53 +172,17 @@ class FunctionLogsTest {
     }
 
     @Test
-    void shouldGiveAFollowerEachLineOnceWhileItIsWrittenAndRotated() throws IOException {
-        start(directory, 100_000);
-        final List<String> printed = IntStream.range(0, 5_000).mapToObj(i -> "n" + i).toList();
-        final CompletableFuture<Void> printing =
-                CompletableFuture.runAsync(() -> printed.forEach(text -> print(log, text + "\n")));
-        final List<String> seen = new ArrayList<>();
-        long afterMs = 0;
-        for (int round = 0; round <= 200; round++) {
-            if (round == 200) {
-                printing.join();
-            }
-            final Answer answer = find("", afterMs, NewestLines.MOST_LINES);
-            seen.addAll(texts(answer));
-            afterMs = answer.untilMs();
-        }
-
-        assertEquals(printed, seen);
-        assertEquals(List.of("f-1.log", "f-1.log.1"), names());
-    }
-
-    @Test
-    void shouldGoOnAfterTheClockWasSetBack() throws IOException {
-        print(log, "before\n");
-        final long first = find("", 0, 10).untilMs();
-        nowMs -= 5_000;
-        print(log, "a little\n");
-        assertEquals(List.of("a little"), texts(find("", first, 10)));
-
-        nowMs -= 3_600_000;
-        final Answer all = find("", 0, 10);
-        print(log, "a lot\n");
-        assertEquals(List.of("before", "a little"), texts(all));
-        assertEquals(List.of("a lot"), texts(find("", all.untilMs(), 10)));
-    }
-
-    @Test
     void shouldGoOnInAFileThatIsDamagedOrDeleted() throws IOException {
         final Path file =
                 Files.writeString(
                         directory.resolve("f-1.log"),
                         "\0".repeat(99) + "\n2026-03-01T09:05:07.042Z cut sh");
         print(log, "new\n");
-        assertEquals(List.of("cut sh", "new"), texts(find("", 0, 10)));
+        assertEquals(List.of("cut sh", "new"), texts());
 
         Files.delete(file);
         print(log, "newer\n");
-        assertEquals(List.of("newer"), texts(find("", 0, 10)));
+        assertEquals(List.of("newer"), texts());
     }
 
     @Test
@@ -255,7 +193,7 @@ class FunctionLogsTest {
         write();
 
         assertEquals("hello\n", new String(log.end(FIRST), UTF_8));
-        assertThrows(IOException.class, () -> find("", 0, 10));
+        assertThrows(IOException.class, this::lines);
     }
 
     private static boolean print(final SandboxLog to, final String text) {
@@ -269,13 +207,31 @@ class FunctionLogsTest {
         }
     }
 
-    private Answer find(final String call, final long afterMs, final int lines) throws IOException {
-        return LogSearch.answer(
-                logs, "w", new WorkerLogQuery("f", Map.of(0, 1L), call, afterMs, lines, "", ""));
+    /** Returns all lines of the function, the oldest first. */
+    private List<LogLine> lines() throws IOException {
+        logs.requireDirectory();
+        logs.tellLeftOut("f", 1);
+        final List<LogLine> lines = new ArrayList<>();
+        for (final LinesBackwards file : logs.read("f", 1)) {
+            try (file) {
+                for (String text = file.next(); text != null; text = file.next()) {
+                    lines.add(0, new LineFormat().parse("w", "f", text));
+                }
+            }
+        }
+        lines.removeIf(Objects::isNull);
+        return lines;
     }
 
-    private static List<String> texts(final Answer answer) {
-        return answer.lines().stream().map(LogLine::text).toList();
+    private List<String> texts() throws IOException {
+        return lines().stream().map(LogLine::text).toList();
+    }
+
+    private List<String> textsOf(final String invocationId) throws IOException {
+        return lines().stream()
+                .filter(line -> line.invocationId().equals(invocationId))
+                .map(LogLine::text)
+                .toList();
     }
 
     private List<String> names() throws IOException {
@@ -294,27 +250,7 @@ class FunctionLogsTest {
         assertEquals(
                 "2027-01-15T08:00:00.000Z\t12\treq-b\t␛[31mred␍forged\t␢␛␢␢ü\n",
                 Files.readString(directory.resolve("f-1.log")));
-        assertEquals(List.of(text), texts(find("12", 0, 10)));
-    }
-
-    @Test
-    void shouldSelectWholeMessagesFarBehindTheLastLines() throws IOException {
-        final List<String> error = List.of("[ERROR] no order", "  at Cart.pay", "  at main");
-        print(log, "[WARNING] slow cart\n" + String.join("\n", error) + "\n");
-        // The error's last line is the one that fills the first batch.
-        print(log, "all is well\n".repeat(499));
-        write();
-
-        assertEquals(error, texts(select("", "error", 10)));
-        assertEquals(error, texts(select(" CART.PAY", "", 10)));
-        assertEquals(4, select("cart", "warn", 10).lines().size());
-        assertTrue(select("cart", "warn", 3).cut());
-    }
-
-    private Answer select(final String text, final String level, final int lines)
-            throws IOException {
-        return LogSearch.answer(
-                logs, "w", new WorkerLogQuery("f", Map.of(0, 1L), "", 0, lines, text, level));
+        assertEquals(List.of(text), textsOf("12"));
     }
 
     @Test

@@ -1,0 +1,2 @@
+/** The routes and threads that the platform adds to a node. */
+package io.berth.node.lambda;
