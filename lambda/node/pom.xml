@@ -12,7 +12,7 @@
 
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>registry</artifactId></dependency>
-    <dependency><groupId>io.berth</groupId><artifactId>lambda-requests</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>images</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

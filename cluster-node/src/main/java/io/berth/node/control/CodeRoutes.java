@@ -4,7 +4,7 @@ import io.berth.code.CodeClient;
 import io.berth.code.CodeKey;
 import io.berth.code.CodeQuota;
 import io.berth.code.CodeStore;
-import io.berth.code.Manifest;
+import io.berth.code.StoredDocument;
 import io.berth.control.ControlException;
 import io.berth.control.ControlGate;
 import io.berth.control.ControlRequest;
@@ -57,7 +57,7 @@ final class CodeRoutes {
         request.requireOwner(key.tenant());
         final long length = request.number("length");
         final boolean isDocument =
-                length <= Manifest.MAX_BYTES && "1".equals(request.parameter("document"));
+                length <= StoredDocument.MAX_BYTES && "1".equals(request.parameter("document"));
         final CodeQuota quota = new CodeQuota(quotas.of(key.tenant()), isDocument);
         request.answer(new Fields().with("upload", store.offer(key, length, quota)));
     }

@@ -4,7 +4,7 @@ import io.berth.cluster.ServiceWindow;
 import io.berth.code.BadCode;
 import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
-import io.berth.code.Manifest;
+import io.berth.code.StoredDocument;
 import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
 import io.berth.control.ControlRequest;
@@ -81,8 +81,8 @@ public final class FunctionsRoute implements ControlRoute {
     private Long archiveBytes(final String tenant, final String digest) {
         try {
             final byte[] bytes = store.readDocument(new CodeKey(tenant, digest));
-            return Manifest.parse(bytes).archiveBytes();
-        } catch (final IOException | BadCode ex) {
+            return Long.valueOf(StoredDocument.fields(bytes).get(StoredDocument.ARCHIVE_BYTES));
+        } catch (final IOException | BadCode | NumberFormatException ex) {
             return null;
         }
     }

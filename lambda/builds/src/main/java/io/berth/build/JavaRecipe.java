@@ -1,7 +1,7 @@
 package io.berth.build;
 
 import io.berth.code.FileTrees;
-import io.berth.code.FunctionRuntime;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.templates.SourceTimes;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.berth.build;
 
 import io.berth.code.FileTrees;
-import io.berth.code.FunctionRuntime;
 import io.berth.code.RuntimeLabels;
+import io.berth.manifest.FunctionRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.berth.build;
 
-import io.berth.code.FunctionRuntime;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.templates.BuildSettings;
 import java.io.IOException;
 import java.nio.file.Files;

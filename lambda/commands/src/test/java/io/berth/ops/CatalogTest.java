@@ -17,6 +17,7 @@ import io.berth.events.Schedule;
 import io.berth.events.Target;
 import io.berth.events.state.Command;
 import io.berth.functions.LambdaCatalog;
+import io.berth.functions.Manifests;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.wire.Qualifier;
 import java.io.IOException;
@@ -69,7 +70,7 @@ class CatalogTest {
                         "{'Description':'d','DeadLetterConfig':{'TargetArn':'%s'},'Runtime':'python3.11'}"
                                 .formatted(arnOf("q"))
                                 .replace('\'', '"')),
-                cluster.catalog.files.manifest(cluster.catalog.find(NAME).settings()).attributes());
+                Manifests.of(cluster.catalog, cluster.catalog.find(NAME).settings()).attributes());
     }
 
     @Test

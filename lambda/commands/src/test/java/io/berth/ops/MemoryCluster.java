@@ -15,7 +15,7 @@ import io.berth.client.AdminException;
 import io.berth.client.ClusterHandle;
 import io.berth.client.MemoryBalancer;
 import io.berth.code.CodeClient;
-import io.berth.code.Manifest;
+import io.berth.code.StoredDocument;
 import io.berth.control.ControlException;
 import io.berth.control.ControlRequest;
 import io.berth.control.ControlRoute;
@@ -203,7 +203,9 @@ final class MemoryCluster implements AutoCloseable {
 
     private void hold(final ControlRequest request) throws IOException {
         if (!files.keySet()
-                .containsAll(Manifest.archivesAnywhereIn(files.get(request.parameter("digest"))))) {
+                .containsAll(
+                        StoredDocument.archivesAnywhereIn(
+                                files.get(request.parameter("digest"))))) {
             throw new ControlException(ControlException.NOT_FOUND, "it lacks parts of the image");
         }
         request.answer(new Fields().with("stored", 1));

@@ -4,7 +4,7 @@ import io.berth.catalog.AliasEditor;
 import io.berth.catalog.Change;
 import io.berth.catalog.StoredFunction;
 import io.berth.client.FunctionSettings;
-import io.berth.code.Manifest;
+import io.berth.manifest.Manifest;
 import io.berth.templates.FunctionSpec;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;

@@ -5,19 +5,20 @@ import io.berth.catalog.FunctionFiles;
 import io.berth.catalog.StoredFunction;
 import io.berth.catalog.TenantIsolationMode;
 import io.berth.client.FunctionSettings;
-import io.berth.code.FunctionRuntime;
-import io.berth.code.FunctionSetting;
-import io.berth.code.Layer;
-import io.berth.code.LogSettings;
-import io.berth.code.Manifest;
 import io.berth.code.RuntimeLabels;
-import io.berth.code.SecretReference;
 import io.berth.concurrent.Await;
 import io.berth.events.EventStoreException;
 import io.berth.events.Page;
 import io.berth.events.Target;
 import io.berth.functions.FunctionDefinition;
 import io.berth.functions.LambdaCatalog;
+import io.berth.functions.Manifests;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.FunctionSetting;
+import io.berth.manifest.Layer;
+import io.berth.manifest.LogSettings;
+import io.berth.manifest.Manifest;
+import io.berth.manifest.SecretReference;
 import io.berth.packaging.Archive;
 import io.berth.packaging.ImageConfig;
 import io.berth.packaging.StoredImage;
@@ -117,7 +118,7 @@ final class FunctionChanges {
         final StoredFunction live = cluster == null ? null : own(cluster.function(spec.name()));
         final boolean exists = live != null && live.versions().exists();
         final FunctionSettings settings = settingsOf(live, spec);
-        final Manifest now = exists ? cluster.catalog.files.manifest(settings) : null;
+        final Manifest now = exists ? Manifests.of(cluster.catalog, settings) : null;
         final Manifest manifest = definitionOf(spec, settings, now).manifest();
         checkTenancy(spec, exists, now);
         plan.needSecrets(SecretReference.namesIn(manifest.secretVariables().values()));
@@ -157,7 +158,8 @@ final class FunctionChanges {
 
     /** Refuses now what would otherwise fail when half of the plan has been carried out. */
     private void checkTenancy(final FunctionSpec spec, final boolean exists, final Manifest now) {
-        if (exists && TenantIsolationMode.isOn(now) != spec.isolatesTenantIds()) {
+        if (exists
+                && FunctionSetting.TENANT_ISOLATION.in(now).isEmpty() == spec.isolatesTenantIds()) {
             throw new IllegalArgumentException(TenantIsolationMode.FIXED);
         }
         if (spec.isolatesTenantIds() && calleesOfStore().anyMatch(spec.name()::equals)) {
@@ -348,7 +350,7 @@ final class FunctionChanges {
 
     private Change deployment(final StoredFunction live, final FunctionSpec spec) {
         final FunctionSettings settings = settingsOf(live, spec);
-        final Manifest now = cluster.catalog.files.manifest(settings);
+        final Manifest now = Manifests.of(cluster.catalog, settings);
         live.revise();
         live.setApplication(plan.application);
         live.allowRecursion(spec.allowsRecursion());

@@ -1,7 +1,7 @@
 package io.berth.deploy;
 
-import io.berth.code.Layer;
 import io.berth.functions.LayerVersion;
+import io.berth.manifest.Layer;
 import io.berth.packaging.Archive;
 import io.berth.packaging.LayerName;
 import io.berth.templates.FunctionSpec;

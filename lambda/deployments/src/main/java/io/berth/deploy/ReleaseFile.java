@@ -16,7 +16,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.Arn;
-import io.berth.code.Manifest;
+import io.berth.code.StoredDocument;
 import io.berth.errors.UserError;
 import io.berth.packaging.ImageConfig;
 import io.berth.routes.Site;
@@ -133,10 +133,10 @@ public final class ReleaseFile {
         try (OutputStream out = new GZIPOutputStream(file)) {
             out.write(json);
         }
-        if (json.length > MAX_JSON_BYTES || file.size() > Manifest.MAX_BYTES) {
+        if (json.length > MAX_JSON_BYTES || file.size() > StoredDocument.MAX_BYTES) {
             throw new UserError(
                     "the settings of an application may take %s MiB, and %s KiB when compressed: split it into several"
-                            .formatted(MAX_JSON_BYTES >> 20, Manifest.MAX_BYTES >> 10));
+                            .formatted(MAX_JSON_BYTES >> 20, StoredDocument.MAX_BYTES >> 10));
         }
         return file.toByteArray();
     }

@@ -2,12 +2,12 @@ package io.berth.functions;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.berth.code.FunctionRuntime;
-import io.berth.code.FunctionSetting;
-import io.berth.code.LogSettings;
-import io.berth.code.Manifest;
-import io.berth.code.SandboxOptions;
 import io.berth.json.Json;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.FunctionSetting;
+import io.berth.manifest.LogSettings;
+import io.berth.manifest.Manifest;
+import io.berth.manifest.SandboxOptions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

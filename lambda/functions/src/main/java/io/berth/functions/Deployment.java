@@ -3,7 +3,7 @@ package io.berth.functions;
 import io.berth.catalog.FunctionLabels;
 import io.berth.client.FunctionSettings;
 import io.berth.code.CodeClient;
-import io.berth.code.Manifest;
+import io.berth.manifest.Manifest;
 import io.berth.packaging.Archive;
 import io.berth.packaging.RuntimeChoice;
 import io.berth.schemas.protocol.SandboxKind;

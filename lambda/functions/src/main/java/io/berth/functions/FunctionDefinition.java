@@ -7,12 +7,12 @@ import io.berth.catalog.FunctionFiles;
 import io.berth.catalog.StoredSecret;
 import io.berth.client.FunctionSettings;
 import io.berth.code.BadCode;
-import io.berth.code.FunctionRuntime;
-import io.berth.code.FunctionSetting;
-import io.berth.code.Manifest;
-import io.berth.code.SandboxOptions;
-import io.berth.code.SecretReference;
 import io.berth.errors.UserError;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.FunctionSetting;
+import io.berth.manifest.Manifest;
+import io.berth.manifest.SandboxOptions;
+import io.berth.manifest.SecretReference;
 import io.berth.packaging.Archive;
 import io.berth.packaging.ImageConfig;
 import io.berth.packaging.RuntimeChoice;
@@ -203,7 +203,7 @@ public final class FunctionDefinition {
         if (image != null) {
             LambdaCatalog.of(catalog).images.store(settings.tenant(), image);
         }
-        catalog.files.keep(manifest);
+        catalog.files.keep(manifest.tenant(), manifest.toBytes());
         final RuntimeChoice choice =
                 FunctionFiles.access(
                         () -> WorkerLabels.choose(catalog.nodes, settings, manifest, warnings));

@@ -6,11 +6,11 @@ import io.berth.catalog.Catalog;
 import io.berth.catalog.FunctionFiles;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
-import io.berth.code.Manifest;
 import io.berth.code.RuntimeLabels;
 import io.berth.control.ControlChannel;
 import io.berth.errors.UserError;
 import io.berth.json.Json;
+import io.berth.manifest.Manifest;
 import io.berth.packaging.ImageUpload;
 import io.berth.packaging.StoredImage;
 import io.berth.schemas.protocol.SandboxKind;
@@ -104,7 +104,7 @@ public final class ImageCatalog {
 
     private Stream<StoredImage> imageOf(final String tenant, final String digest) {
         try {
-            final Manifest manifest = catalog.code.manifest(tenant, digest);
+            final Manifest manifest = Manifest.read(catalog.code, tenant, digest);
             return manifest.isImage()
                     ? Stream.of(StoredImage.read(catalog.code, tenant, manifest.archive()))
                     : Stream.empty();

@@ -1,6 +1,6 @@
 package io.berth.functions;
 
-import io.berth.code.Manifest;
+import io.berth.manifest.Manifest;
 import java.util.Map;
 
 /**

@@ -8,8 +8,8 @@ import io.berth.catalog.StoredFunction;
 import io.berth.client.AdminClient;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
-import io.berth.code.Manifest;
 import io.berth.errors.Failure;
+import io.berth.manifest.Manifest;
 import io.berth.packaging.RuntimeChoice;
 import io.berth.storage.Sha256;
 import io.berth.wire.Qualifier;
@@ -120,8 +120,8 @@ public final class ImportNotes {
     private boolean formerLacksImage(final FunctionVersions read, final FunctionSettings current) {
         final Manifest former =
                 Sha256.isDigest(read.formerCode())
-                        ? catalog.files.manifestUnlessLost(
-                                current.with(s -> s.code = read.formerCode()))
+                        ? Manifests.unlessLost(
+                                catalog, current.with(s -> s.code = read.formerCode()))
                         : null;
         return former != null && RuntimeChoice.lacksImage(former);
     }

@@ -9,8 +9,8 @@ import io.berth.client.ClusterHandle;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
-import io.berth.code.FunctionSetting;
-import io.berth.code.Manifest;
+import io.berth.manifest.FunctionSetting;
+import io.berth.manifest.Manifest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -111,7 +111,7 @@ public final class LambdaCatalog implements CatalogExtension {
     }
 
     private String queueOf(final FunctionSettings settings) {
-        final Manifest manifest = catalog.files.manifestUnlessLost(settings);
+        final Manifest manifest = Manifests.unlessLost(catalog, settings);
         return manifest == null ? "" : FunctionSetting.DEAD_LETTER_QUEUE.in(manifest);
     }
 }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.catalog.TenantDocuments;
 import io.berth.catalog.TenantStorage;
 import io.berth.code.BadCode;
-import io.berth.code.Layer;
+import io.berth.manifest.Layer;
 import io.berth.packaging.Archive;
 import io.berth.packaging.LayerName;
 import java.io.IOException;

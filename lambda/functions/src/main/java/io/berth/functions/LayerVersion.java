@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.code.BadCode;
-import io.berth.code.Layer;
+import io.berth.manifest.Layer;
 import io.berth.packaging.Archive;
 import java.time.Instant;
 import java.util.Collections;

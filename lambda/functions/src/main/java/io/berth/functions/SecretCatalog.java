@@ -8,9 +8,9 @@ import io.berth.catalog.TenantDocuments;
 import io.berth.client.AdminClient;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
-import io.berth.code.SecretReference;
 import io.berth.errors.Failure;
 import io.berth.json.Json;
+import io.berth.manifest.SecretReference;
 import io.berth.requests.SecretClient;
 import java.io.IOException;
 import java.time.Instant;
@@ -69,7 +69,7 @@ public final class SecretCatalog {
     }
 
     private Stream<Use> usesOf(final FunctionSettings function) {
-        return Stream.ofNullable(catalog.files.manifestUnlessLost(function))
+        return Stream.ofNullable(Manifests.unlessLost(catalog, function))
                 .flatMap(manifest -> manifest.secretVariables().values().stream())
                 .flatMap(value -> SecretReference.allIn(value).stream())
                 .map(reference -> new Use(function.name(), reference));

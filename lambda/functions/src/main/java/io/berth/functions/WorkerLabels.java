@@ -2,13 +2,13 @@ package io.berth.functions;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.client.FunctionSettings;
-import io.berth.code.Manifest;
 import io.berth.code.RuntimeLabels;
-import io.berth.code.SandboxOptions;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlJson;
 import io.berth.errors.UserError;
+import io.berth.manifest.Manifest;
+import io.berth.manifest.SandboxOptions;
 import io.berth.packaging.OtherRuntime;
 import io.berth.packaging.RuntimeChoice;
 import io.berth.requests.RuntimeInventory;

@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.catalog.TenantDocuments;
 import io.berth.catalog.TenantStorage;
 import io.berth.code.BadCode;
-import io.berth.code.Layer;
-import io.berth.code.Manifest;
+import io.berth.code.StoredDocument;
 import io.berth.control.ControlException;
 import io.berth.functions.LayerVersion.Details;
+import io.berth.manifest.Layer;
 import io.berth.packaging.Archive;
 import io.berth.packaging.SourceTree;
 import io.berth.storage.Sha256;
@@ -141,11 +141,11 @@ class LayerCatalogTest {
         assertEquals(List.of(published), catalog.list("shop"));
         assertEquals(List.of(), catalog.list("other"));
         assertTrue(storage.files.containsKey(archive.digest()));
-        assertEquals(Set.of(archive.digest()), Manifest.archivesAnywhereIn(document()));
+        assertEquals(Set.of(archive.digest()), StoredDocument.archivesAnywhereIn(document()));
 
         assertTrue(catalog.delete("shop", "archive", 1));
         assertFalse(catalog.delete("shop", "archive", 1));
-        assertEquals(Set.of(), Manifest.archivesAnywhereIn(document()));
+        assertEquals(Set.of(), StoredDocument.archivesAnywhereIn(document()));
     }
 
     @Test
@@ -195,7 +195,7 @@ class LayerCatalogTest {
     void shouldKeepOtherSectionsAndStillDeleteWhenTheDocumentIsFull() throws IOException {
         publish("a");
         final TenantDocuments documents = new TenantDocuments(storage);
-        final String filler = "x".repeat(Manifest.MAX_BYTES - document().length - 50);
+        final String filler = "x".repeat(StoredDocument.MAX_BYTES - document().length - 50);
         documents.change("shop", "routes", section -> section.put("filler", filler).toString());
 
         assertEquals(

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.berth.client.FunctionSettings;
 import io.berth.code.BadCode;
-import io.berth.code.FunctionRuntime;
-import io.berth.code.Manifest;
-import io.berth.code.SecretReference;
 import io.berth.json.Json;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.Manifest;
+import io.berth.manifest.SecretReference;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;

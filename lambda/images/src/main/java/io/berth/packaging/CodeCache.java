@@ -2,8 +2,8 @@ package io.berth.packaging;
 
 import io.berth.code.CodeKey;
 import io.berth.code.CodeSource;
-import io.berth.code.Layer;
-import io.berth.code.Manifest;
+import io.berth.manifest.Layer;
+import io.berth.manifest.Manifest;
 import io.berth.packaging.TreeCache.Tree;
 import io.berth.storage.Sha256;
 import java.io.IOException;
@@ -252,7 +252,8 @@ public final class CodeCache {
             }
         }
         if (known == fresh) {
-            SharedLoad.fill(fresh, () -> source.manifest(tenant, digest), () -> forget(key, fresh));
+            SharedLoad.fill(
+                    fresh, () -> Manifest.read(source, tenant, digest), () -> forget(key, fresh));
         }
         return SharedLoad.await(known);
     }

@@ -1,6 +1,6 @@
 package io.berth.packaging;
 
-import io.berth.code.Manifest;
+import io.berth.manifest.Manifest;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

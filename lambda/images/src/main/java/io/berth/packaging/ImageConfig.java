@@ -3,9 +3,9 @@ package io.berth.packaging;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.code.BadCode;
-import io.berth.code.FunctionSetting;
-import io.berth.code.Manifest;
 import io.berth.json.Json;
+import io.berth.manifest.FunctionSetting;
+import io.berth.manifest.Manifest;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.berth.packaging;
 
 import io.berth.aws.Arn;
 import io.berth.code.BadCode;
-import io.berth.code.Layer;
+import io.berth.manifest.Layer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,6 +1,6 @@
 package io.berth.packaging;
 
-import io.berth.code.FunctionRuntime;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.requests.RuntimeInventory;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.berth.packaging;
 
-import io.berth.code.FunctionRuntime;
-import io.berth.code.Manifest;
 import io.berth.code.RuntimeLabels;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.Manifest;
 import io.berth.wire.LabelText;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -104,7 +104,7 @@ public final class RuntimeChoice {
         final FunctionRuntime runtime = manifest.runtime();
         final String version = runtime.versionIn(manifest.options().runtimeName());
         final String architecture = manifest.options().architecture();
-        return (version.isEmpty() || labels.contains(RuntimeLabels.ofVersion(runtime, version)))
+        return (version.isEmpty() || labels.contains(runtime.label(version)))
                 && (architecture.isEmpty()
                         || isReported(RuntimeLabels.ofArchitecture(architecture)));
     }
@@ -138,11 +138,11 @@ public final class RuntimeChoice {
         if (runtime == FunctionRuntime.HANDLER) {
             warnOfLack(
                     "a FunctionHandler runs on the worker's default Java, not on java" + version);
-        } else if (!select(RuntimeLabels.ofVersion(runtime, version))) {
+        } else if (!select(runtime.label(version))) {
             final String reported =
                     fitting.stream()
                             .flatMap(List::stream)
-                            .filter(label -> label.startsWith(RuntimeLabels.ofVersion(runtime, "")))
+                            .filter(label -> label.startsWith(runtime.label("")))
                             .map(label -> label.substring(LabelText.PREFERRED.length()))
                             .distinct()
                             .sorted(

@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.code.CodeSource;
 import io.berth.code.FileTrees;
-import io.berth.code.Layer;
-import io.berth.code.Manifest;
+import io.berth.manifest.Layer;
+import io.berth.manifest.Manifest;
 import io.berth.storage.Sha256;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -1,9 +1,9 @@
 package io.berth.packaging;
 
 import io.berth.code.CodeSource;
-import io.berth.code.FunctionRuntime;
-import io.berth.code.Manifest;
 import io.berth.code.RuntimeLabels;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.Manifest;
 import io.berth.storage.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

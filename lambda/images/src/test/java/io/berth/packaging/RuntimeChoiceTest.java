@@ -2,9 +2,9 @@ package io.berth.packaging;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.berth.code.FunctionRuntime;
-import io.berth.code.Manifest;
-import io.berth.code.SandboxOptions;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.Manifest;
+import io.berth.manifest.SandboxOptions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

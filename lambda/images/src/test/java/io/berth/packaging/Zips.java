@@ -1,7 +1,7 @@
 package io.berth.packaging;
 
-import io.berth.code.FunctionRuntime;
-import io.berth.code.Manifest;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.Manifest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

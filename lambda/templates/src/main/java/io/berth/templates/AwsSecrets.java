@@ -1,6 +1,6 @@
 package io.berth.templates;
 
-import io.berth.code.SecretReference;
+import io.berth.manifest.SecretReference;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -2,8 +2,8 @@ package io.berth.templates;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.berth.aws.Arn;
-import io.berth.code.FunctionSetting;
 import io.berth.events.InvokeConfig;
+import io.berth.manifest.FunctionSetting;
 import io.berth.packaging.ImageConfig;
 import io.berth.routes.Cors;
 import io.berth.routes.HostNames;

@@ -73,9 +73,11 @@ public final class CodeClient implements CodeSource {
 
     private String put(final String tenant, final byte[] document, final MajorityUpload.Kind kind)
             throws IOException {
-        if (document.length > Manifest.MAX_BYTES) {
+        if (document.length > StoredDocument.MAX_BYTES) {
             throw new BadCode(
-                    "the settings of a function must be at most " + Manifest.MAX_BYTES + " bytes");
+                    "the settings of a function must be at most "
+                            + StoredDocument.MAX_BYTES
+                            + " bytes");
         }
         final CodeKey code = new CodeKey(tenant, Sha256.of(document));
         new MajorityUpload(
@@ -114,7 +116,7 @@ public final class CodeClient implements CodeSource {
                 code,
                 node -> {
                     final ByteArrayOutputStream out = new ByteArrayOutputStream();
-                    copy(node, code, out, Manifest.MAX_BYTES);
+                    copy(node, code, out, StoredDocument.MAX_BYTES);
                     return out.toByteArray();
                 });
     }

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 
 /** A thread-safe source of code. The content it returns always matches the requested digest. */
 public interface CodeSource {
-    /** Returns a manifest or other document of at most {@link Manifest#MAX_BYTES}. */
+    /** Returns a manifest or other document of at most {@link StoredDocument#MAX_BYTES}. */
     byte[] get(String tenant, String digest) throws IOException;
 
     /**
@@ -14,13 +14,4 @@ public interface CodeSource {
      * @throws java.nio.file.FileSystemException if the file cannot be written.
      */
     void download(String tenant, String digest, Path file) throws IOException;
-
-    /** Returns the manifest with this digest, after checking that it belongs to the tenant. */
-    default Manifest manifest(final String tenant, final String digest) throws IOException {
-        final Manifest manifest = Manifest.parse(get(tenant, digest));
-        if (!manifest.tenant().equals(tenant)) {
-            throw new IOException("its manifest names another tenant");
-        }
-        return manifest;
-    }
 }

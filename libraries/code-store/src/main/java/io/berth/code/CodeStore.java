@@ -93,7 +93,7 @@ public final class CodeStore {
         Stored(final Path path) throws IOException {
             this.path = path;
             length = Files.size(path);
-            mayBeImage = length <= Manifest.MAX_BYTES;
+            mayBeImage = length <= StoredDocument.MAX_BYTES;
         }
     }
 
@@ -217,7 +217,7 @@ public final class CodeStore {
     /** Returns a manifest or another document; throws if it is missing, too long or damaged. */
     public byte[] readDocument(final CodeKey key) throws IOException {
         try (InputStream in = Files.newInputStream(directory.resolve(key.fileName()))) {
-            final byte[] bytes = in.readNBytes(Manifest.MAX_BYTES);
+            final byte[] bytes = in.readNBytes(StoredDocument.MAX_BYTES);
             if (!Sha256.of(bytes).equals(key.digest())) {
                 throw new IOException(key + " is not an intact document");
             }
@@ -295,7 +295,7 @@ public final class CodeStore {
     /** Returns the parts that a stored file names, or none if the file is no image. */
     private static Set<String> partsIn(final byte[] content) {
         return Arrays.mismatch(content, IMAGE_START) == IMAGE_START.length
-                ? Manifest.archivesAnywhereIn(content)
+                ? StoredDocument.archivesAnywhereIn(content)
                 : Set.of();
     }
 
@@ -332,7 +332,7 @@ public final class CodeStore {
     private List<CodeKey> namedBy(final CodeKey root) throws IOException {
         final Stored stored = use(root);
         if (stored != null && stored.names == null && check(stored)) {
-            stored.names = keysOf(root, Manifest.archivesIn(contentOf(stored)));
+            stored.names = keysOf(root, StoredDocument.archivesIn(contentOf(stored)));
         }
         return stored == null ? null : stored.names;
     }
@@ -340,15 +340,17 @@ public final class CodeStore {
     /** Like {@link #namedBy}, but not cached: a tenant's document can name thousands of files. */
     private List<CodeKey> namedByTenant(final CodeKey root) throws IOException {
         final Stored stored = use(root);
-        if (stored == null || stored.length <= Manifest.MAX_BYTES && !check(stored)) {
+        if (stored == null || stored.length <= StoredDocument.MAX_BYTES && !check(stored)) {
             return null;
         }
-        return keysOf(root, Manifest.archivesAnywhereIn(contentOf(stored)));
+        return keysOf(root, StoredDocument.archivesAnywhereIn(contentOf(stored)));
     }
 
     /** Returns no bytes for a file that is too long to be a document. */
     private static byte[] contentOf(final Stored stored) throws IOException {
-        return stored.length > Manifest.MAX_BYTES ? new byte[0] : Files.readAllBytes(stored.path);
+        return stored.length > StoredDocument.MAX_BYTES
+                ? new byte[0]
+                : Files.readAllBytes(stored.path);
     }
 
     private static List<CodeKey> keysOf(final CodeKey root, final Collection<String> digests) {

@@ -1,9 +1,10 @@
 package io.berth.code;
 
 import io.berth.wire.LabelText;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The labels by which workers say what they can run, apart from {@link FunctionRuntime#label}. */
+/** The labels by which workers say what they can run. */
 public final class RuntimeLabels {
     /**
      * Every worker with sandboxes has it, because functions that were deployed up to release 0.5
@@ -18,6 +19,8 @@ public final class RuntimeLabels {
     public static final String ARM = LabelText.ARM;
 
     private static final String IMAGES = "runtime.image=";
+    private static final Pattern RUNTIME =
+            Pattern.compile("runtime=(python|node|java|provided|ruby|image)");
 
     /**
      * No worker has this label. It keeps calls from a function whose first image has not been
@@ -26,11 +29,6 @@ public final class RuntimeLabels {
     public static final String NO_IMAGE = IMAGES + "pending";
 
     private RuntimeLabels() {}
-
-    /** Returns the label of an interpreter's version, such as {@code runtime/python3.12}. */
-    public static String ofVersion(final FunctionRuntime runtime, final String version) {
-        return LabelText.PREFERRED + runtime.nameOf(version);
-    }
 
     /** Returns the label of {@link #X86} or {@link #ARM}. */
     public static String ofArchitecture(final String architecture) {
@@ -50,9 +48,7 @@ public final class RuntimeLabels {
         return label.equals(LEVEL)
                 || label.startsWith(IMAGES)
                 || label.startsWith(LabelText.PREFERRED)
-                || Stream.of(FunctionRuntime.values())
-                        .map(FunctionRuntime::label)
-                        .anyMatch(label::equals);
+                || RUNTIME.matcher(label).matches();
     }
 
     /** Returns the labels in a list with commas. */

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.control.ControlException;
+import io.berth.json.Json;
 import io.berth.storage.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -100,7 +102,7 @@ class CodeStoreTest {
     @Test
     void shouldKeepWhatTheStateOrItsNewestSnapshotNames() throws IOException {
         final CodeKey archive = put((byte) 1);
-        final CodeKey manifest = put(ManifestTest.manifest("shop", archive.digest()).toBytes());
+        final CodeKey manifest = put(manifest(archive));
         final CodeKey unnamed = put((byte) 2);
 
         after(CodeStore.GRACE_NS - 1, manifest);
@@ -128,12 +130,7 @@ class CodeStoreTest {
                 store.mark(List.of(), List.of(document, key((byte) 3))));
         assertHolds(layer, document);
 
-        final List<Layer> layers = List.of(new Layer("a", 1, layer.digest(), 1));
-        final CodeKey manifest =
-                put(
-                        ManifestTest.manifest("shop", key((byte) 4).digest())
-                                .with(SandboxOptions.DEFAULTS.with(draft -> draft.layers = layers))
-                                .toBytes());
+        final CodeKey manifest = put(manifest(key((byte) 4), layer));
         assertEquals(Set.of(key((byte) 4)), after(CodeStore.GRACE_NS, manifest));
         assertHolds(layer, manifest);
 
@@ -191,7 +188,7 @@ class CodeStoreTest {
                 "{\"image\":\"\",\"layers\":[{\"parts\":[{\"archive\":\"%s\"}]}]}"
                         .formatted(key(layer).digest())
                         .getBytes(StandardCharsets.UTF_8);
-        final CodeKey manifest = put(ManifestTest.manifest("shop", key(image).digest()).toBytes());
+        final CodeKey manifest = put(manifest(key(image)));
         assertEquals(Set.of(key(image)), after(0, manifest));
         final CodeKey description = put(image);
         assertEquals(Set.of(key(layer)), after(0, manifest));
@@ -211,7 +208,7 @@ class CodeStoreTest {
     @Test
     void shouldMissWhatIsDamagedOrDeleted() throws IOException {
         final CodeKey archive = put((byte) 1);
-        final CodeKey manifest = put(ManifestTest.manifest("shop", archive.digest()).toBytes());
+        final CodeKey manifest = put(manifest(archive));
         assertEquals(Set.of(), after(0, manifest));
         Files.writeString(file(archive), "rot");
         assertEquals(Set.of(), after(TimeUnit.DAYS.toNanos(1), manifest));
@@ -246,5 +243,14 @@ class CodeStoreTest {
         assertTrue(store.has(foreign));
         assertThrows(ControlException.class, () -> store.offer(key((byte) 3), 1, quota));
         assertEquals(0, store.offer(used, 1, quota));
+    }
+
+    private static byte[] manifest(final CodeKey archive, final CodeKey... layers) {
+        final ObjectNode json =
+                Json.object().put("tenant", "shop").put("archive", archive.digest());
+        for (int i = 0; i < layers.length; i++) {
+            json.put("layer." + i + ".archive", layers[i].digest());
+        }
+        return Json.bytes(json);
     }
 }

@@ -9,6 +9,7 @@ import io.berth.ops.cli.Output;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Describes the stored code of functions. The defaults know only a function's settings. */
 public interface CodeReports {
@@ -24,6 +25,11 @@ public interface CodeReports {
             final boolean showsValues,
             final Map<String, Object> report,
             final Output output) {}
+
+    /** Returns the fields that {@link #addCode} may add, in the order in which they are shown. */
+    default Stream<FunctionText.Field> fields() {
+        return Stream.empty();
+    }
 
     /** Names the parts of a process's code that differ. */
     default String changesOfCode(

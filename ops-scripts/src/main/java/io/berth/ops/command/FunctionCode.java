@@ -5,7 +5,6 @@ import io.berth.catalog.Catalog;
 import io.berth.catalog.FunctionLabels;
 import io.berth.catalog.ServerFunctions;
 import io.berth.client.FunctionSettings;
-import io.berth.code.Manifest;
 import io.berth.errors.Errors;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
@@ -44,12 +43,12 @@ public class FunctionCode {
     /**
      * Prepares a change without changing the cluster.
      *
-     * @param stored supplies the manifest of {@code base}, if it has one; null for a new function.
+     * @param catalog supplies the catalog that has {@code base}; null for a new function.
      */
     public Prepared prepare(
             final FunctionSettings base,
             final FunctionSettingsOptions settings,
-            final Supplier<Manifest> stored,
+            final Supplier<Catalog> catalog,
             final Output output) {
         final String handler = settings.handler();
         if (handler != null) {

@@ -2,7 +2,6 @@ package io.berth.ops.command;
 
 import io.berth.catalog.Catalog;
 import io.berth.client.FunctionInfo;
-import io.berth.code.FunctionSetting;
 import io.berth.json.Json;
 import io.berth.ops.admin.Reports;
 import io.berth.ops.output.ReportText;
@@ -28,25 +27,6 @@ public final class FunctionText {
                     new Field("kind", "kind"),
                     new Field("code", "code"),
                     new Field("content", "jar digest"));
-    public static final List<Field> MANIFEST =
-            List.of(
-                    new Field("runtime", "runtime"),
-                    new Field("runtimeName", "runtime version"),
-                    new Field("architecture", "architecture"),
-                    new Field("handler", "handler"),
-                    new Field("image", "image"),
-                    new Field("imageDigest", "image digest"),
-                    new Field("entryPoint", "entry point"),
-                    new Field("command", "command"),
-                    new Field("workingDirectory", "working directory"),
-                    new Field("archiveBytes", "size (zipped)"),
-                    new Field("layers", "layers"),
-                    new Field("ephemeralStorageMb", "ephemeral storage"),
-                    new Field("logFormat", "log format"),
-                    new Field("logLevel", "log level"),
-                    new Field("systemLogLevel", "system log level"),
-                    new Field("logGroup", "log group"),
-                    new Field("environment", "environment"));
     private static final List<Field> LIMITS =
             List.of(
                     new Field("memoryMb", "memory"),
@@ -80,10 +60,7 @@ public final class FunctionText {
                         .formatted(
                                 report.get("tenant"), report.get("name"), report.get("version")));
         out.printf("%nCode%n");
-        Stream.concat(
-                        Stream.concat(CODE.stream(), MANIFEST.stream()),
-                        Stream.of(FunctionSetting.values())
-                                .map(one -> new Field(one.jsonKey, one.label)))
+        Stream.concat(CODE.stream(), Platform.INSTALLED.codeReports().fields())
                 .filter(field -> !"".equals(report.get(field.key)))
                 .filter(
                         field ->

@@ -165,11 +165,7 @@ public final class FunctionsCommand {
 
         private FunctionSettings store(final AdminSession cell, final FunctionInfo before) {
             try (FunctionCode.Prepared change =
-                    code.prepare(
-                            before.settings(),
-                            settings,
-                            () -> catalog(cell).files.anyManifest(before.settings()),
-                            output)) {
+                    code.prepare(before.settings(), settings, () -> catalog(cell), output)) {
                 return change.store(cell);
             }
         }

@@ -2,12 +2,12 @@ package io.berth.fuzz;
 
 import io.berth.code.BadCode;
 import io.berth.code.FileTrees;
-import io.berth.code.FunctionRuntime;
-import io.berth.code.Layer;
-import io.berth.code.LogSettings;
-import io.berth.code.Manifest;
-import io.berth.code.SandboxOptions;
 import io.berth.errors.UserError;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.Layer;
+import io.berth.manifest.LogSettings;
+import io.berth.manifest.Manifest;
+import io.berth.manifest.SandboxOptions;
 import io.berth.ops.apps.Glob;
 import io.berth.ops.code.EnvFile;
 import io.berth.packaging.Archive;

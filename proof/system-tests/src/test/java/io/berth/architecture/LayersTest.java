@@ -94,7 +94,7 @@ class LayersTest {
             authority     BASE
             cluster-node  BASE code-store authority
             registry      BASE client code-store http-routes catalog authority cluster-node
-            node          BASE code-store catalog authority cluster-node registry requests
+            node          BASE code-store catalog authority cluster-node registry images requests
             worker        BASE client function-api
             runtimes      BASE client code-store event-client function-api isolation worker images requests
             front-end     BASE client code-store http-routes catalog invoker

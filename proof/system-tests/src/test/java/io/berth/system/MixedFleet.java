@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import io.berth.client.BerthClient;
 import io.berth.client.FunctionSettings;
 import io.berth.cluster.ServiceCounters;
-import io.berth.code.FunctionRuntime;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;

@@ -11,7 +11,7 @@ import io.berth.client.InvocationFuture;
 import io.berth.client.InvocationInfo;
 import io.berth.client.InvokeOptions;
 import io.berth.client.protocol.EndReason;
-import io.berth.code.FunctionRuntime;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.ops.admin.AdminSession;
 import io.berth.proof.drill.WorkerDrills;
 import io.berth.proof.harness.DrillSettings;

@@ -13,7 +13,7 @@ import io.berth.client.FunctionSettings;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
 import io.berth.client.protocol.EndReason;
-import io.berth.code.FunctionRuntime;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.proof.drill.WorkerDrills;
 import io.berth.proof.harness.Drill;
 import io.berth.proof.process.ProcessFunctions;

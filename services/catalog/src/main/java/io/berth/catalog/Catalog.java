@@ -8,7 +8,6 @@ import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.client.Handovers;
 import io.berth.code.CodeClient;
-import io.berth.code.Manifest;
 import io.berth.control.AnyNode;
 import io.berth.errors.Failure;
 import io.berth.schemas.protocol.RejectReason;
@@ -84,15 +83,6 @@ public final class Catalog {
      */
     public StoredFunction readForList(final FunctionName name) {
         return new StoredFunction(name, versionsOf(name), files::notesUnlessLost);
-    }
-
-    /** Returns the name with the region that the API shows. The function need not exist. */
-    public FunctionName shown(final FunctionName name) {
-        final FunctionInfo latest =
-                NameText.isPossible(name.name()) ? find(name.withQualifier(null)) : null;
-        final Manifest manifest =
-                latest == null ? null : files.manifestUnlessLost(latest.settings());
-        return manifest == null ? name : name.shownIn(manifest.region());
     }
 
     private FunctionVersions versionsOf(final FunctionName name) {

@@ -1,18 +1,15 @@
 package io.berth.catalog;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.code.BadCode;
 import io.berth.code.CodeClient;
-import io.berth.code.Manifest;
 import io.berth.control.ControlException;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.json.Json;
-import io.berth.schemas.protocol.SandboxKind;
-import io.berth.wire.CodeContent;
+import io.berth.storage.Sha256;
 import java.io.IOException;
 import java.util.Map;
 
@@ -35,42 +32,6 @@ public final class FunctionFiles {
         this.nodes = nodes;
     }
 
-    /** Returns the function's manifest, or null if the function does not run as a process. */
-    public Manifest manifest(final FunctionSettings function) {
-        return access(() -> manifestOf(function));
-    }
-
-    /** Like {@link #manifest}, but also returns null if no node has an intact manifest. */
-    public Manifest manifestUnlessLost(final FunctionSettings function) {
-        return unlessLost(() -> manifestOf(function), null);
-    }
-
-    /** Returns the manifest of an in-process function, or null if its jar is not stored. */
-    public Manifest manifestOfJar(final FunctionSettings function) {
-        final String digest =
-                function.kind() == SandboxKind.HANDLER
-                        ? CodeContent.manifestIn(function.code())
-                        : "";
-        return digest.isEmpty()
-                ? null
-                : access(() -> Manifest.parse(get(function.tenant(), digest)));
-    }
-
-    /**
-     * Returns the manifest of a process or of a stored jar, or null if the function has neither.
-     */
-    public Manifest anyManifest(final FunctionSettings function) {
-        return function.kind() == SandboxKind.PROCESS
-                ? manifest(function)
-                : manifestOfJar(function);
-    }
-
-    private Manifest manifestOf(final FunctionSettings function) throws IOException {
-        return function.kind() == SandboxKind.PROCESS
-                ? Manifest.parse(get(function.tenant(), function.code()))
-                : null;
-    }
-
     ObjectNode notes(final FunctionVersions function) {
         return access(() -> notesOf(function));
     }
@@ -90,12 +51,12 @@ public final class FunctionFiles {
         return notes.isEmpty() ? "" : access(() -> nodes.put(tenant, Json.bytes(notes)));
     }
 
-    /** Saves fetching a manifest that this process has just stored. */
-    public void keep(final Manifest stored) {
-        kept.put(stored.digest() + stored.tenant(), stored.toBytes());
+    /** Saves fetching a document that this process has just stored. */
+    public void keep(final String tenant, final byte[] document) {
+        kept.put(Sha256.of(document) + tenant, document);
     }
 
-    private byte[] get(final String tenant, final String digest) throws IOException {
+    public byte[] get(final String tenant, final String digest) throws IOException {
         byte[] bytes = kept.get(digest + tenant);
         if (bytes == null) {
             bytes = nodes.get(tenant, digest);
@@ -115,7 +76,8 @@ public final class FunctionFiles {
         }
     }
 
-    private static <T> T unlessLost(final Access<T> access, final T otherwise) {
+    /** Like {@link #access}, but returns {@code otherwise} if no node has an intact document. */
+    public static <T> T unlessLost(final Access<T> access, final T otherwise) {
         try {
             return access.run();
         } catch (final BadCode ex) {

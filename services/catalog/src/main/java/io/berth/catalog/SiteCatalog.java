@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.berth.code.Manifest;
+import io.berth.code.StoredDocument;
 import io.berth.json.Json;
 import io.berth.routes.Site;
 import io.berth.routes.SiteJson;
@@ -127,10 +127,10 @@ public final class SiteCatalog {
 
     private static byte[] bytesOf(final Site site) {
         final byte[] bytes = SiteJson.of(site).toString().getBytes(UTF_8);
-        if (bytes.length > Manifest.MAX_BYTES) {
+        if (bytes.length > StoredDocument.MAX_BYTES) {
             throw new IllegalArgumentException(
                     "the routes of site %s exceed %s KiB: move some to another site"
-                            .formatted(site.name(), Manifest.MAX_BYTES >> 10));
+                            .formatted(site.name(), StoredDocument.MAX_BYTES >> 10));
         }
         return bytes;
     }

@@ -1,7 +1,7 @@
 package io.berth.catalog;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.berth.code.SecretReference;
+import io.berth.code.StoredDocument;
 import io.berth.json.Json;
 import io.berth.storage.Sha256;
 import java.util.Map;
@@ -32,7 +32,7 @@ public record StoredSecret(String archive, String changed, String identity) {
         final SortedMap<String, StoredSecret> secrets = new TreeMap<>();
         for (final Map.Entry<String, JsonNode> entry : section.properties()) {
             final String archive = entry.getValue().path("archive").asText();
-            if (SecretReference.isValid(entry.getKey(), "") && Sha256.isDigest(archive)) {
+            if (entry.getKey().matches(StoredDocument.SECRET_NAME) && Sha256.isDigest(archive)) {
                 secrets.put(
                         entry.getKey(),
                         new StoredSecret(

@@ -1,7 +1,7 @@
 package io.berth.catalog;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.berth.code.Manifest;
+import io.berth.code.StoredDocument;
 import io.berth.control.ControlException;
 import io.berth.json.Json;
 import java.io.IOException;
@@ -75,11 +75,11 @@ public final class TenantDocuments {
     private String store(final String tenant, final ObjectNode document) throws IOException {
         // A unique revision keeps a digest from recurring, so comparing digests is safe.
         final byte[] bytes = Json.bytes(document.put("revision", UUID.randomUUID().toString()));
-        if (bytes.length > Manifest.MAX_BYTES) {
+        if (bytes.length > StoredDocument.MAX_BYTES) {
             throw new ControlException(
                     ControlException.FULL,
                     "the metadata of tenant %s would exceed %d KiB: delete old layer versions"
-                            .formatted(tenant, Manifest.MAX_BYTES >> 10));
+                            .formatted(tenant, StoredDocument.MAX_BYTES >> 10));
         }
         return storage.put(tenant, bytes);
     }

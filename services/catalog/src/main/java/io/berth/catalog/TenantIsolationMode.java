@@ -4,10 +4,10 @@ import io.berth.aws.FunctionName;
 import io.berth.client.DeployOptions;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
-import io.berth.code.FunctionSetting;
-import io.berth.code.Manifest;
+import io.berth.code.StoredDocument;
 import io.berth.errors.UserError;
 import io.berth.schemas.protocol.SandboxKind;
+import java.util.Optional;
 
 /**
  * Lambda's tenant isolation mode. A function's manifest shows it, and the balancer enforces it
@@ -27,9 +27,17 @@ public final class TenantIsolationMode {
         this.catalog = catalog;
     }
 
-    /** Returns whether the manifest, which may be null, is that of a function in this mode. */
-    public static boolean isOn(final Manifest manifest) {
-        return !FunctionSetting.TENANT_ISOLATION.in(manifest).isEmpty();
+    /**
+     * Returns whether the manifest asks for this mode, or nothing if there is none or it is lost.
+     */
+    private Optional<Boolean> modeOf(final FunctionSettings function) {
+        return function.kind() != SandboxKind.PROCESS
+                ? Optional.empty()
+                : Optional.ofNullable(
+                                FunctionFiles.unlessLost(
+                                        () -> catalog.files.get(function.tenant(), function.code()),
+                                        null))
+                        .map(StoredDocument::isolatesTenantIds);
     }
 
     /** Returns the error for a feature that the mode excludes. */
@@ -50,7 +58,7 @@ public final class TenantIsolationMode {
     /** Returns whether the function exists and is in this mode. */
     public boolean isOnFor(final FunctionName name) {
         final FunctionInfo function = catalog.find(name.withQualifier(null));
-        return function != null && isOn(catalog.files.manifestUnlessLost(function.settings()));
+        return function != null && modeOf(function.settings()).orElse(false);
     }
 
     /** Returns the warning for a function in this mode that a route calls without an ID. */
@@ -73,13 +81,13 @@ public final class TenantIsolationMode {
         if (keepsManifest && settings.provisionedConcurrency() == 0) {
             return deploy;
         }
-        final boolean isWanted = isOn(catalog.files.manifestUnlessLost(settings));
+        final boolean isWanted = modeOf(settings).orElse(false);
         if (before != null) {
-            final Manifest former = catalog.files.manifestUnlessLost(before.settings());
+            final Optional<Boolean> former = modeOf(before.settings());
             // New code must be able to replace a lost manifest. The balancer still keeps the mode.
             final boolean isLost =
-                    former == null && before.settings().kind() == SandboxKind.PROCESS;
-            if (!isLost && isOn(former) != isWanted) {
+                    former.isEmpty() && before.settings().kind() == SandboxKind.PROCESS;
+            if (!isLost && former.orElse(false) != isWanted) {
                 throw new UserError(FIXED);
             }
         }

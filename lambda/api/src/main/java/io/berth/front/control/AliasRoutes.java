@@ -12,6 +12,7 @@ import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.functions.LambdaCatalog;
+import io.berth.functions.Manifests;
 import io.berth.json.Json;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
@@ -52,7 +53,7 @@ final class AliasRoutes {
                     }
                     return point(alias, input, Route.to(0));
                 });
-        return Response.json(201, show(catalog.read(catalog.shown(name))));
+        return Response.json(201, show(catalog.read(Manifests.shown(catalog, name))));
     }
 
     private Response update(final Request request) {
@@ -149,7 +150,7 @@ final class AliasRoutes {
     }
 
     private Response get(final Request request) {
-        return Response.json(200, show(catalog.read(catalog.shown(nameOf(request)))));
+        return Response.json(200, show(catalog.read(Manifests.shown(catalog, nameOf(request)))));
     }
 
     private Response delete(final Request request) {
@@ -159,7 +160,7 @@ final class AliasRoutes {
 
     private Response list(final Request request) {
         final StoredFunction function =
-                catalog.read(catalog.shown(NameParser.of(request))).existing();
+                catalog.read(Manifests.shown(catalog, NameParser.of(request))).existing();
         final String version = request.query(VERSION);
         return Pages.of(
                 request,

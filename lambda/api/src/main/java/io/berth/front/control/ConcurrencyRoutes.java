@@ -16,6 +16,7 @@ import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.functions.LambdaCatalog;
+import io.berth.functions.Manifests;
 import io.berth.json.Json;
 import io.berth.packaging.Archive;
 import io.berth.schemas.protocol.RejectReason;
@@ -176,7 +177,7 @@ final class ConcurrencyRoutes {
 
     private Response listProvisioned(final Request request) {
         final StoredFunction function =
-                catalog.read(catalog.shown(NameParser.of(request))).existing();
+                catalog.read(Manifests.shown(catalog, NameParser.of(request))).existing();
         return Pages.of(
                 request,
                 "ProvisionedConcurrencyConfigs",

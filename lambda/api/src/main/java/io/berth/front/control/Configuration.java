@@ -17,20 +17,21 @@ import io.berth.catalog.ServerFunctions;
 import io.berth.catalog.StoredFunction;
 import io.berth.catalog.TenantIsolationMode;
 import io.berth.client.FunctionSettings;
-import io.berth.code.FunctionRuntime;
-import io.berth.code.FunctionSetting;
-import io.berth.code.Layer;
-import io.berth.code.LogSettings;
-import io.berth.code.Manifest;
-import io.berth.code.SandboxOptions;
 import io.berth.front.http.LambdaError;
 import io.berth.functions.DeclaredOptions;
 import io.berth.functions.FunctionDefinition;
 import io.berth.functions.ImageCatalog;
 import io.berth.functions.ImageOrigin;
 import io.berth.functions.LambdaCatalog;
+import io.berth.functions.Manifests;
 import io.berth.image.ResolvedImage;
 import io.berth.json.Json;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.FunctionSetting;
+import io.berth.manifest.Layer;
+import io.berth.manifest.LogSettings;
+import io.berth.manifest.Manifest;
+import io.berth.manifest.SandboxOptions;
 import io.berth.packaging.Archive;
 import io.berth.packaging.ImageConfig;
 import io.berth.packaging.StoredImage;
@@ -79,12 +80,12 @@ final class Configuration {
 
     static Configuration read(final Catalog catalog, final StoredFunction function) {
         final FunctionSettings settings = catalog.describe(function).settings();
-        return new Configuration(catalog, settings, catalog.files.manifest(settings));
+        return new Configuration(catalog, settings, Manifests.of(catalog, settings));
     }
 
     /** Reads the configuration but tolerates a lost manifest, which must not fail a whole list. */
     static Configuration readForList(final Catalog catalog, final FunctionSettings settings) {
-        return new Configuration(catalog, settings, catalog.files.manifestUnlessLost(settings));
+        return new Configuration(catalog, settings, Manifests.unlessLost(catalog, settings));
     }
 
     FunctionSettings settings() {

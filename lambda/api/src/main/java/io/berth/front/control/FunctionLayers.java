@@ -6,9 +6,9 @@ import io.berth.aws.Arn;
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
 import io.berth.code.BadCode;
-import io.berth.code.Layer;
 import io.berth.front.http.LambdaError;
 import io.berth.functions.LambdaCatalog;
+import io.berth.manifest.Layer;
 import io.berth.packaging.LayerName;
 import java.util.List;
 

@@ -7,8 +7,6 @@ import io.berth.catalog.Change;
 import io.berth.catalog.StoredFunction;
 import io.berth.client.DeployOptions;
 import io.berth.client.FunctionSettings;
-import io.berth.code.FunctionSetting;
-import io.berth.code.Manifest;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.NameParser;
 import io.berth.front.http.Request;
@@ -16,8 +14,11 @@ import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.functions.ImageOrigin;
 import io.berth.functions.LambdaCatalog;
+import io.berth.functions.Manifests;
 import io.berth.image.ResolvedImage;
 import io.berth.json.Json;
+import io.berth.manifest.FunctionSetting;
+import io.berth.manifest.Manifest;
 import io.berth.packaging.Archive;
 import io.berth.wire.NameText;
 import io.berth.wire.Qualifier;
@@ -387,8 +388,8 @@ final class FunctionRoutes {
 
     private Response download(final Request request) {
         final Manifest manifest =
-                catalog.files.manifest(
-                        catalog.describe(catalog.read(NameParser.of(request))).settings());
+                Manifests.of(
+                        catalog, catalog.describe(catalog.read(NameParser.of(request))).settings());
         if (manifest == null || manifest.isImage()) {
             throw Input.noResource();
         }

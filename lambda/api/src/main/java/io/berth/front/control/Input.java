@@ -2,10 +2,10 @@ package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.catalog.StoredFunction;
-import io.berth.code.FunctionSetting;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.json.Json;
+import io.berth.manifest.FunctionSetting;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

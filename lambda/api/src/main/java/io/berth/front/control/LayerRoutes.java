@@ -2,7 +2,6 @@ package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.catalog.Catalog;
-import io.berth.code.Layer;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
@@ -11,6 +10,7 @@ import io.berth.functions.LambdaCatalog;
 import io.berth.functions.LayerVersion;
 import io.berth.functions.LayerVersion.Details;
 import io.berth.json.Json;
+import io.berth.manifest.Layer;
 import io.berth.packaging.Archive;
 import io.berth.packaging.LayerName;
 import java.time.ZoneOffset;

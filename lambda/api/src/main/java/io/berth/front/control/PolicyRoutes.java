@@ -13,6 +13,7 @@ import io.berth.front.http.NameParser;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
+import io.berth.functions.Manifests;
 import io.berth.json.Json;
 import io.berth.routes.UrlPermission;
 import io.berth.wire.Qualifier;
@@ -62,7 +63,7 @@ final class PolicyRoutes {
                     "We currently do not support adding policies for $LATEST.");
         }
         final String id = input.text("StatementId", 100, "([a-zA-Z0-9-_]+)");
-        final ObjectNode statement = statement(id, catalog.shown(name), input);
+        final ObjectNode statement = statement(id, Manifests.shown(catalog, name), input);
         catalog.edit(
                 name,
                 function -> {

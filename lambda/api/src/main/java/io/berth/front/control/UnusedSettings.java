@@ -1,7 +1,7 @@
 package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.berth.code.FunctionSetting;
+import io.berth.manifest.FunctionSetting;
 import io.berth.wire.Qualifier;
 import java.util.List;
 import java.util.Map;

@@ -14,6 +14,7 @@ import io.berth.front.http.NameParser;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
+import io.berth.functions.Manifests;
 import io.berth.json.Json;
 import java.util.List;
 
@@ -51,14 +52,16 @@ final class UrlConfigRoutes {
                     apply(settings, function.url());
                 });
         return Response.json(
-                201, show(request, catalog.read(catalog.shown(name))).without(StoredUrl.MODIFIED));
+                201,
+                show(request, catalog.read(Manifests.shown(catalog, name)))
+                        .without(StoredUrl.MODIFIED));
     }
 
     private Response update(final Request request) {
         final FunctionName name = nameOf(request);
         final ObjectNode settings = settings(Input.of(request));
         catalog.edit(name, function -> apply(settings, urlOf(existing(function))));
-        return Response.json(200, show(request, catalog.read(catalog.shown(name))));
+        return Response.json(200, show(request, catalog.read(Manifests.shown(catalog, name))));
     }
 
     /** As in Lambda, the auth type NONE alone opens no URL. One that is open stays so. */
@@ -76,12 +79,13 @@ final class UrlConfigRoutes {
     }
 
     private Response get(final Request request) {
-        return Response.json(200, whole(request, catalog.read(catalog.shown(nameOf(request)))));
+        return Response.json(
+                200, whole(request, catalog.read(Manifests.shown(catalog, nameOf(request)))));
     }
 
     private Response list(final Request request) {
         final StoredFunction function =
-                existing(catalog.read(catalog.shown(NameParser.of(request))).as(null));
+                existing(catalog.read(Manifests.shown(catalog, NameParser.of(request))).as(null));
         return Pages.of(
                 request,
                 "FunctionUrlConfigs",

@@ -1,7 +1,7 @@
 package io.berth.ops.apps;
 
 import io.berth.code.BadCode;
-import io.berth.code.FunctionRuntime;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.ops.code.EntryPoint;
 import io.berth.ops.code.LocalCode;
 import io.berth.ops.layers.LayerFiles;

@@ -1,7 +1,7 @@
 package io.berth.ops.apps;
 
-import io.berth.code.FunctionRuntime;
 import io.berth.deploy.AppCluster;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.ops.runtimes.RuntimeAdvice;
 import io.berth.packaging.OtherRuntime;
 import io.berth.requests.RuntimeInventory;

@@ -1,7 +1,7 @@
 package io.berth.ops.code;
 
-import io.berth.code.FunctionRuntime;
-import io.berth.code.Manifest;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.Manifest;
 import io.berth.packaging.Archive;
 import java.util.Collection;
 import java.util.stream.IntStream;

@@ -1,7 +1,7 @@
 package io.berth.ops.code;
 
 import io.berth.code.BadCode;
-import io.berth.code.FunctionRuntime;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.packaging.Archive;
 import io.berth.worker.runtime.RuntimeSettings;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.berth.ops.code;
 
-import io.berth.code.LogSettings;
 import io.berth.errors.UserError;
 import io.berth.functions.DeclaredOptions;
+import io.berth.manifest.LogSettings;
 import io.berth.ops.cli.MegabytesConverter;
 import java.util.List;
 import java.util.Locale;

@@ -3,10 +3,11 @@ package io.berth.ops.functions;
 import io.berth.catalog.Catalog;
 import io.berth.catalog.FunctionFiles;
 import io.berth.client.FunctionSettings;
-import io.berth.code.FunctionRuntime;
-import io.berth.code.Manifest;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
+import io.berth.functions.Manifests;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.Manifest;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.Output;
@@ -42,7 +43,7 @@ final class JarChange {
     /** Returns the settings to deploy. A function without variables can do with its path alone. */
     FunctionSettings store(final AdminSession cell) {
         final Catalog catalog = cell.catalog(output::warn);
-        final Manifest former = catalog.files.manifestOfJar(base);
+        final Manifest former = Manifests.ofJar(catalog, base);
         final Map<String, String> environment =
                 options.laidOn(former == null ? Map.of() : former.environment());
         final boolean keepsJar =

@@ -5,21 +5,22 @@ import io.berth.catalog.Catalog;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
-import io.berth.code.FunctionSetting;
-import io.berth.code.Layer;
-import io.berth.code.LogSettings;
-import io.berth.code.Manifest;
-import io.berth.code.SandboxOptions;
-import io.berth.code.SecretReference;
 import io.berth.errors.Failure;
 import io.berth.functions.DeclaredOptions;
 import io.berth.functions.ImageCatalog;
 import io.berth.functions.ImageOrigin;
 import io.berth.functions.LambdaCatalog;
+import io.berth.functions.Manifests;
+import io.berth.manifest.FunctionSetting;
+import io.berth.manifest.Layer;
+import io.berth.manifest.LogSettings;
+import io.berth.manifest.Manifest;
+import io.berth.manifest.SandboxOptions;
+import io.berth.manifest.SecretReference;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Output;
 import io.berth.ops.command.CodeReports;
-import io.berth.ops.command.FunctionText;
+import io.berth.ops.command.FunctionText.Field;
 import io.berth.ops.logs.AppFunctions;
 import io.berth.packaging.ImageConfig;
 import io.berth.schemas.protocol.SandboxKind;
@@ -36,6 +37,33 @@ import java.util.stream.Stream;
 
 /** Describes the code of functions from their manifests. */
 public final class ManifestReports implements CodeReports {
+    private static final List<Field> MANIFEST =
+            List.of(
+                    new Field("runtime", "runtime"),
+                    new Field("runtimeName", "runtime version"),
+                    new Field("architecture", "architecture"),
+                    new Field("handler", "handler"),
+                    new Field("image", "image"),
+                    new Field("imageDigest", "image digest"),
+                    new Field("entryPoint", "entry point"),
+                    new Field("command", "command"),
+                    new Field("workingDirectory", "working directory"),
+                    new Field("archiveBytes", "size (zipped)"),
+                    new Field("layers", "layers"),
+                    new Field("ephemeralStorageMb", "ephemeral storage"),
+                    new Field("logFormat", "log format"),
+                    new Field("logLevel", "log level"),
+                    new Field("systemLogLevel", "system log level"),
+                    new Field("logGroup", "log group"),
+                    new Field("environment", "environment"));
+
+    @Override
+    public Stream<Field> fields() {
+        return Stream.concat(
+                MANIFEST.stream(),
+                Stream.of(FunctionSetting.values()).map(one -> new Field(one.jsonKey, one.label)));
+    }
+
     @Override
     public String kindOf(final FunctionSettings function) {
         return ImageCatalog.isImage(function) ? "IMAGE" : function.kind().name();
@@ -78,8 +106,8 @@ public final class ManifestReports implements CodeReports {
             final Catalog catalog = cell.catalog(output::warn);
             final Manifest manifest =
                     isProcess
-                            ? catalog.files.manifest(function)
-                            : catalog.files.manifestOfJar(function);
+                            ? Manifests.of(catalog, function)
+                            : Manifests.ofJar(catalog, function);
             if (isProcess) {
                 report.put("runtime", manifest.runtime().text());
                 report.put("handler", manifest.handler());
@@ -174,8 +202,8 @@ public final class ManifestReports implements CodeReports {
     public List<String> changesOfJar(
             final FunctionInfo before, final FunctionInfo after, final Catalog catalog) {
         try {
-            final Manifest was = catalog.files.manifestOfJar(before.settings());
-            final Manifest is = catalog.files.manifestOfJar(after.settings());
+            final Manifest was = Manifests.ofJar(catalog, before.settings());
+            final Manifest is = Manifests.ofJar(catalog, after.settings());
             final List<String> changes = new ArrayList<>();
             if ((was == null) != (is == null)) {
                 changes.add(
@@ -245,7 +273,7 @@ public final class ManifestReports implements CodeReports {
         addOptions(after.options(), is);
         addImage(after, is);
         final List<String> parts = new ArrayList<>();
-        FunctionText.MANIFEST.stream()
+        MANIFEST.stream()
                 .filter(field -> !Objects.equals(was.get(field.key()), is.get(field.key())))
                 .forEach(field -> parts.add(field.label()));
 
@@ -254,7 +282,7 @@ public final class ManifestReports implements CodeReports {
 
     private static Manifest manifestIfReadable(final Catalog catalog, final FunctionInfo function) {
         try {
-            return catalog.files.manifestUnlessLost(function.settings());
+            return Manifests.unlessLost(catalog, function.settings());
         } catch (final Failure ex) {
             return null;
         }

@@ -3,7 +3,8 @@ package io.berth.ops.functions;
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
 import io.berth.client.FunctionSettings;
-import io.berth.code.Manifest;
+import io.berth.functions.Manifests;
+import io.berth.manifest.Manifest;
 import io.berth.ops.cli.Output;
 import io.berth.ops.command.FunctionCode;
 import io.berth.ops.command.FunctionSettingsOptions;
@@ -40,8 +41,10 @@ public final class StoredCode extends FunctionCode {
     public Prepared prepare(
             final FunctionSettings base,
             final FunctionSettingsOptions settings,
-            final Supplier<Manifest> stored,
+            final Supplier<Catalog> catalog,
             final Output output) {
+        final Supplier<Manifest> stored =
+                catalog == null ? null : () -> Manifests.any(catalog.get(), base);
         return new FunctionChange(base, settings, process, image, code, stored, output);
     }
 

@@ -1,11 +1,11 @@
 package io.berth.ops.layers;
 
 import io.berth.code.BadCode;
-import io.berth.code.FunctionRuntime;
 import io.berth.config.ProcessProperties;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.ops.cli.WritingCommand;
 import io.berth.worker.runtime.DefaultLayers;
 import io.berth.worker.runtime.Offer;

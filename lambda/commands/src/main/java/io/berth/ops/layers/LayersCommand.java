@@ -2,12 +2,12 @@ package io.berth.ops.layers;
 
 import io.berth.catalog.Catalog;
 import io.berth.code.BadCode;
-import io.berth.code.Layer;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.functions.LambdaCatalog;
 import io.berth.functions.LayerVersion;
 import io.berth.functions.LayerVersion.Details;
+import io.berth.manifest.Layer;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.ConnectOptions;
 import io.berth.ops.cli.HelpCommand;

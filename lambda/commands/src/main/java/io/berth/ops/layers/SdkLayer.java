@@ -3,7 +3,7 @@ package io.berth.ops.layers;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.berth.code.FileTrees;
-import io.berth.code.FunctionRuntime;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.worker.runtime.DefaultLayers;
 import io.berth.worker.runtime.Interpreter;
 import io.berth.worker.runtime.Offer;

@@ -1,8 +1,8 @@
 package io.berth.ops.runtimes;
 
 import io.berth.code.BadCode;
-import io.berth.code.FunctionRuntime;
 import io.berth.errors.UserError;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.ops.layers.Installer;
 import io.berth.ops.layers.NodeSdk;
 import io.berth.worker.runtime.InstalledRuntimes;

@@ -1,9 +1,9 @@
 package io.berth.ops.runtimes;
 
 import io.berth.code.BadCode;
-import io.berth.code.FunctionRuntime;
 import io.berth.config.ProcessProperties;
 import io.berth.control.AnyNode;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.ops.layers.NodeSdk;
 import io.berth.packaging.Archive;
 import io.berth.requests.RuntimeInventory;

@@ -1,9 +1,9 @@
 package io.berth.ops.runtimes;
 
-import io.berth.code.FunctionRuntime;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.cli.Subcommands;

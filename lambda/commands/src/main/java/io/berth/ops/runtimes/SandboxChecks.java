@@ -1,11 +1,11 @@
 package io.berth.ops.runtimes;
 
-import io.berth.code.FunctionRuntime;
 import io.berth.config.ProcessProperties;
 import io.berth.isolation.GuestImage;
 import io.berth.isolation.IsolationSettings;
 import io.berth.isolation.LauncherKind;
 import io.berth.isolation.Launchers;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.ops.doctor.Finding;
 import io.berth.ops.doctor.Level;
 import io.berth.ops.doctor.WorkerChecks;

@@ -2,7 +2,7 @@ package io.berth.ops.runtimes;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.berth.code.FunctionRuntime;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.packaging.Archive;
 import java.io.IOException;
 import java.util.HashSet;

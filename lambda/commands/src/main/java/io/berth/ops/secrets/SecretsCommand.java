@@ -1,10 +1,10 @@
 package io.berth.ops.secrets;
 
 import io.berth.catalog.StoredSecret;
-import io.berth.code.SecretReference;
 import io.berth.errors.Failure;
 import io.berth.functions.SecretCatalog;
 import io.berth.functions.SecretCatalog.Use;
+import io.berth.manifest.SecretReference;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ConnectOptions;

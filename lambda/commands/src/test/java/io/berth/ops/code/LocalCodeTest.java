@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.code.FunctionRuntime;
 import io.berth.errors.UserError;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.packaging.Archive;
 import io.berth.packaging.SourceTree;
 import io.berth.testing.Program;

@@ -3,9 +3,9 @@ package io.berth.ops.code;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.berth.code.LogSettings;
-import io.berth.code.SandboxOptions;
 import io.berth.functions.DeclaredOptions;
+import io.berth.manifest.LogSettings;
+import io.berth.manifest.SandboxOptions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.code.FileTrees;
-import io.berth.code.FunctionRuntime;
 import io.berth.concurrent.Await;
 import io.berth.errors.UserError;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.ops.BerthCommand;
 import io.berth.testing.Output;
 import io.berth.testing.Program;

@@ -1,13 +1,14 @@
 package io.berth.events.member;
 
 import io.berth.code.CodeClient;
-import io.berth.code.FunctionSetting;
 import io.berth.concurrent.TenantPool;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlJson;
 import io.berth.events.Target;
 import io.berth.json.Json;
+import io.berth.manifest.FunctionSetting;
+import io.berth.manifest.Manifest;
 import io.berth.requests.FunctionCapacity;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +49,8 @@ final class FunctionDocuments {
                         String.class);
         return digest.isEmpty()
                 ? ""
-                : FunctionSetting.DEAD_LETTER_QUEUE.in(code.manifest(function.tenant(), digest));
+                : FunctionSetting.DEAD_LETTER_QUEUE.in(
+                        Manifest.read(code, function.tenant(), digest));
     }
 
     private boolean readLoops(final Target function) throws IOException {

@@ -1,9 +1,9 @@
 package io.berth.worker.process;
 
-import io.berth.code.FunctionRuntime;
-import io.berth.code.LogSettings;
-import io.berth.code.Manifest;
 import io.berth.isolation.GuestSpec;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.LogSettings;
+import io.berth.manifest.Manifest;
 import io.berth.packaging.RuntimeChoice;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package io.berth.worker.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.code.LogSettings;
 import io.berth.isolation.Guest;
+import io.berth.manifest.LogSettings;
 import io.berth.worker.extension.Telemetry;
 import io.berth.worker.output.LineFilter;
 import io.berth.worker.output.LogLevel;

@@ -2,7 +2,6 @@ package io.berth.worker.process;
 
 import io.berth.code.CodeKey;
 import io.berth.code.CodeSource;
-import io.berth.code.Manifest;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.control.AnyNode;
 import io.berth.control.EventStoreAddress;
@@ -10,6 +9,7 @@ import io.berth.isolation.Launcher;
 import io.berth.isolation.LauncherKind;
 import io.berth.isolation.Launchers;
 import io.berth.kernel.LauncherCpu;
+import io.berth.manifest.Manifest;
 import io.berth.packaging.CodeCache;
 import io.berth.requests.SecretSource;
 import io.berth.wire.CodeContent;

@@ -1,8 +1,8 @@
 package io.berth.worker.process;
 
 import io.berth.client.warmup.StandInLink;
-import io.berth.code.LogSettings;
 import io.berth.concurrent.BackgroundThread;
+import io.berth.manifest.LogSettings;
 import io.berth.worker.sandbox.ActiveSandbox;
 import io.berth.worker.sandbox.NoticeQueue;
 import io.berth.worker.sandbox.RunLog;

@@ -1,10 +1,10 @@
 package io.berth.worker.runtime;
 
 import io.berth.code.FileTrees;
-import io.berth.code.FunctionRuntime;
 import io.berth.isolation.GuestSpec;
 import io.berth.isolation.Launcher;
 import io.berth.isolation.LauncherKind;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.packaging.CodeCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.berth.worker.runtime;
 
-import io.berth.code.FunctionRuntime;
 import io.berth.config.ProcessProperties;
+import io.berth.manifest.FunctionRuntime;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

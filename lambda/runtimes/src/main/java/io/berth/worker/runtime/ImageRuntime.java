@@ -1,9 +1,9 @@
 package io.berth.worker.runtime;
 
 import io.berth.code.BadCode;
-import io.berth.code.Manifest;
 import io.berth.isolation.GuestImage;
 import io.berth.isolation.GuestSpec;
+import io.berth.manifest.Manifest;
 import io.berth.packaging.ImageConfig;
 import io.berth.packaging.ImagePaths;
 import io.berth.packaging.StoredImage;

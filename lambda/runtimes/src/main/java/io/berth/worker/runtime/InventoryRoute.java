@@ -1,8 +1,8 @@
 package io.berth.worker.runtime;
 
-import io.berth.code.FunctionRuntime;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.control.ControlJson;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.requests.RuntimeInventory;
 import io.berth.worker.control.WorkerRoute;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.berth.worker.runtime;
 
-import io.berth.code.Layer;
 import io.berth.isolation.GuestSpec;
 import io.berth.isolation.Launcher;
+import io.berth.manifest.Layer;
 import io.berth.packaging.CodeCache;
 import io.berth.worker.jvm.ArchiveMain;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.berth.worker.runtime;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.berth.code.FunctionRuntime;
 import io.berth.config.OpenJars;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.packaging.RuntimeChoice;
 import io.berth.worker.jvm.ArchiveMain;
 import io.berth.worker.jvm.CLibrary;

@@ -1,7 +1,7 @@
 package io.berth.worker.runtime;
 
-import io.berth.code.FunctionRuntime;
 import io.berth.concurrent.BackgroundThread;
+import io.berth.manifest.FunctionRuntime;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.berth.worker.runtime;
 
-import io.berth.code.LogSettings;
+import io.berth.manifest.LogSettings;
 import io.berth.worker.sandbox.SandboxSpec;
 import java.io.IOException;
 import java.nio.file.Files;

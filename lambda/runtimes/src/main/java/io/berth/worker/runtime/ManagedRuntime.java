@@ -1,6 +1,6 @@
 package io.berth.worker.runtime;
 
-import io.berth.code.FunctionRuntime;
+import io.berth.manifest.FunctionRuntime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.berth.worker.runtime;
 
-import io.berth.code.Layer;
+import io.berth.manifest.Layer;
 import io.berth.packaging.RuntimeChoice;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.berth.worker.runtime;
 
-import io.berth.code.FunctionRuntime;
 import io.berth.code.RuntimeLabels;
 import io.berth.config.ProcessProperties;
 import io.berth.isolation.GuestImage;
 import io.berth.isolation.IsolationSettings;
 import io.berth.isolation.LauncherKind;
 import io.berth.isolation.MicroVmGuest;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.wire.LabelText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -180,17 +180,13 @@ public record RuntimeSettings(
                 (runtime, offer) ->
                         offer.installed()
                                 .keySet()
-                                .forEach(
-                                        version ->
-                                                labels.add(
-                                                        RuntimeLabels.ofVersion(
-                                                                runtime, version))));
+                                .forEach(version -> labels.add(runtime.label(version))));
         for (int rank = 0; rank < LabelText.MAX_LABELS; rank++) {
             for (final Map.Entry<FunctionRuntime, Offer> offer : offers.entrySet()) {
                 offer.getValue().versions().keySet().stream()
                         .skip(rank)
                         .findFirst()
-                        .map(version -> RuntimeLabels.ofVersion(offer.getKey(), version))
+                        .map(version -> offer.getKey().label(version))
                         .ifPresent(labels::add);
             }
         }

@@ -1,10 +1,10 @@
 package io.berth.worker.runtime;
 
-import io.berth.code.FunctionRuntime;
-import io.berth.code.Manifest;
-import io.berth.code.SandboxOptions;
 import io.berth.isolation.GuestSpec;
 import io.berth.isolation.Launcher;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.Manifest;
+import io.berth.manifest.SandboxOptions;
 import io.berth.packaging.CodeCache;
 import io.berth.packaging.OtherRuntime;
 import io.berth.packaging.RuntimeChoice;

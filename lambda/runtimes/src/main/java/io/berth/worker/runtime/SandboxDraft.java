@@ -2,8 +2,8 @@ package io.berth.worker.runtime;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.code.Manifest;
 import io.berth.isolation.Launcher;
+import io.berth.manifest.Manifest;
 import io.berth.packaging.CodeCache;
 import io.berth.packaging.ImagePaths;
 import io.berth.programs.Subprocess;

@@ -3,9 +3,9 @@ package io.berth.worker.process;
 import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.code.FunctionRuntime;
-import io.berth.code.Layer;
-import io.berth.code.SandboxOptions;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.Layer;
+import io.berth.manifest.SandboxOptions;
 import io.berth.worker.sandbox.HostDriver.Box;
 import java.io.IOException;
 import java.net.DatagramSocket;

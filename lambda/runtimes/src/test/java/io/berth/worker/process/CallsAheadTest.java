@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.berth.code.FunctionRuntime;
-import io.berth.code.SandboxOptions;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.SandboxOptions;
 import io.berth.packaging.RuntimeChoice;
 import io.berth.wire.CallAttributes;
 import io.berth.worker.sandbox.HostDriver;

@@ -2,7 +2,7 @@ package io.berth.worker.process;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.berth.code.FunctionRuntime;
+import io.berth.manifest.FunctionRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.berth.worker.process;
 
-import io.berth.code.SecretReference;
+import io.berth.manifest.SecretReference;
 import io.berth.requests.SecretSource;
 import java.io.IOException;
 import java.util.HashMap;

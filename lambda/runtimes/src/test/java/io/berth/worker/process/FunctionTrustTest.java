@@ -3,8 +3,8 @@ package io.berth.worker.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.berth.code.FunctionRuntime;
 import io.berth.json.Json;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.tls.PemFile;
 import io.berth.tls.TlsSettings;
 import io.berth.worker.sandbox.HostDriver.Box;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.code.FileTrees;
-import io.berth.code.FunctionRuntime;
 import io.berth.config.ProcessProperties;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.worker.runtime.HostPrograms;
 import io.berth.worker.sandbox.HostDriver;
 import io.berth.worker.sandbox.HostDriver.Box;

@@ -4,9 +4,9 @@ import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.berth.code.FunctionRuntime;
-import io.berth.code.FunctionSetting;
-import io.berth.code.Manifest;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.FunctionSetting;
+import io.berth.manifest.Manifest;
 import io.berth.packaging.ImageConfig;
 import io.berth.packaging.ImageLayer;
 import io.berth.packaging.ImageUpload;

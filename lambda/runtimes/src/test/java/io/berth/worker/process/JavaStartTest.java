@@ -10,9 +10,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.berth.code.FunctionRuntime;
-import io.berth.code.LogSettings;
-import io.berth.code.SandboxOptions;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.LogSettings;
+import io.berth.manifest.SandboxOptions;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.worker.jvm.CLibrary;
 import io.berth.worker.load.HostLoad;

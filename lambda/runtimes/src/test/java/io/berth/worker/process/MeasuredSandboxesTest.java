@@ -3,7 +3,7 @@ package io.berth.worker.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.code.FunctionRuntime;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.worker.load.LoadMeter;
 import io.berth.worker.load.LoadSettings;
 import io.berth.worker.protocol.LoadListener;

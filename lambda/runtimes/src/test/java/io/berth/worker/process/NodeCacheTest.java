@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.code.FileTrees;
-import io.berth.code.FunctionRuntime;
-import io.berth.code.Layer;
-import io.berth.code.SandboxOptions;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.Layer;
+import io.berth.manifest.SandboxOptions;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.worker.sandbox.HostDriver.Box;
 import java.io.IOException;

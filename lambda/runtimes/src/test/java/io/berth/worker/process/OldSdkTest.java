@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.berth.code.FunctionRuntime;
-import io.berth.code.SandboxOptions;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.SandboxOptions;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.worker.sandbox.HostDriver.Box;
 import java.io.IOException;

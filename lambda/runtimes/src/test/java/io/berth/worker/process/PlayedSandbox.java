@@ -5,11 +5,11 @@ import static io.berth.worker.sandbox.HostDriver.TAIL;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.code.LogSettings;
 import io.berth.isolation.Guest;
 import io.berth.isolation.GuestEnd;
 import io.berth.isolation.GuestExtensions;
 import io.berth.kernel.CpuTime;
+import io.berth.manifest.LogSettings;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.worker.extension.Telemetry;
 import io.berth.worker.logs.FunctionLogs;

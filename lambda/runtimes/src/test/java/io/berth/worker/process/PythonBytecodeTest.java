@@ -2,7 +2,7 @@ package io.berth.worker.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.code.FunctionRuntime;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.worker.sandbox.HostDriver.Box;
 import java.io.IOException;
 import java.util.Map;

@@ -6,9 +6,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.berth.code.FunctionRuntime;
-import io.berth.code.Layer;
-import io.berth.code.SandboxOptions;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.Layer;
+import io.berth.manifest.SandboxOptions;
 import io.berth.worker.sandbox.HostDriver.Box;
 import java.io.IOException;
 import java.nio.file.Path;

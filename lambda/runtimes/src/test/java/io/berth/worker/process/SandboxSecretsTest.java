@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.code.SecretReference;
 import io.berth.concurrent.Await;
+import io.berth.manifest.SecretReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

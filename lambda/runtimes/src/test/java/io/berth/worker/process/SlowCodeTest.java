@@ -3,7 +3,7 @@ package io.berth.worker.process;
 import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.berth.code.FunctionRuntime;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.worker.sandbox.HostDriver.Box;
 import io.berth.worker.sandbox.StartProblem;
 import java.io.IOException;

@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.berth.code.FunctionRuntime;
-import io.berth.code.Layer;
-import io.berth.code.LogSettings;
-import io.berth.code.SandboxOptions;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.Layer;
+import io.berth.manifest.LogSettings;
+import io.berth.manifest.SandboxOptions;
 import io.berth.wire.CallAttributes;
 import io.berth.worker.load.HostLoad;
 import io.berth.worker.runtime.HostPrograms;

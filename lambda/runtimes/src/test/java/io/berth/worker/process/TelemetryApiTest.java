@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.berth.code.LogSettings;
+import io.berth.manifest.LogSettings;
 import io.berth.worker.extension.Telemetry;
 import io.berth.worker.sandbox.HostDriver.Call;
 import io.netty.channel.embedded.EmbeddedChannel;

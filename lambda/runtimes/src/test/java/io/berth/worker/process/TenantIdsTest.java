@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.code.FunctionRuntime;
-import io.berth.code.LogSettings;
-import io.berth.code.SandboxOptions;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.LogSettings;
+import io.berth.manifest.SandboxOptions;
 import io.berth.wire.CallAttributes;
 import io.berth.worker.sandbox.HostDriver;
 import io.berth.worker.sandbox.HostDriver.Box;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.berth.code.FunctionRuntime;
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
+import io.berth.manifest.FunctionRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.berth.templates.cloudformation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.code.SecretReference;
+import io.berth.manifest.SecretReference;
 import io.berth.templates.AwsSecrets;
 import io.berth.templates.MissingValue;
 import io.berth.templates.document.Dialect;

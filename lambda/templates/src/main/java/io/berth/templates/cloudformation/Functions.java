@@ -1,8 +1,8 @@
 package io.berth.templates.cloudformation;
 
 import io.berth.aws.Arn;
-import io.berth.code.FunctionRuntime;
-import io.berth.code.FunctionSetting;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.FunctionSetting;
 import io.berth.templates.Addresses;
 import io.berth.templates.FunctionSpec;
 import io.berth.templates.MissingValue;

@@ -1,6 +1,6 @@
 package io.berth.templates.cloudformation;
 
-import io.berth.code.SecretReference;
+import io.berth.manifest.SecretReference;
 import io.berth.templates.MissingValue;
 import io.berth.templates.Omission;
 import io.berth.templates.Position;

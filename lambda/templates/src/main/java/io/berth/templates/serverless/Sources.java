@@ -1,7 +1,7 @@
 package io.berth.templates.serverless;
 
 import io.berth.aws.Arn;
-import io.berth.code.SecretReference;
+import io.berth.manifest.SecretReference;
 import io.berth.templates.AwsSecrets;
 import io.berth.templates.Inputs;
 import io.berth.templates.MissingValue;

@@ -2,7 +2,7 @@ package io.berth.proof.balance;
 
 import static io.berth.proof.balance.Testbed.verified;
 
-import io.berth.code.FunctionRuntime;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.proof.balance.Rounds.Load;
 import io.berth.proof.balance.Rounds.Pairs;
 import io.berth.proof.front.Turn;

@@ -1,6 +1,6 @@
 package io.berth.proof.balance;
 
-import io.berth.code.FunctionRuntime;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.proof.balance.Rounds.Pairs;
 import io.berth.proof.front.Turn;
 import io.berth.proof.front.Wrk;

@@ -5,7 +5,7 @@ import io.berth.catalog.Change;
 import io.berth.client.CellStatus;
 import io.berth.client.DeployOptions;
 import io.berth.client.FunctionSettings;
-import io.berth.code.FunctionRuntime;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.ProcessPlaces;

@@ -6,6 +6,7 @@ import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.bench.latency.ThreadTimes;
 import io.berth.client.FunctionSettings;
 import io.berth.errors.Failure;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.LocalCluster;
 import io.berth.proof.balance.CostBench;
@@ -96,7 +97,7 @@ public final class CallsPart extends LinksBench {
                 ProcessFunctions.script(
                         cluster,
                         FunctionSettings.defaults(TENANT, FUNCTION),
-                        EchoScript.NODE.runtime(),
+                        FunctionRuntime.NODE,
                         EchoScript.NODE.source()));
         // The cold start is not measured.
         try (HttpCaller caller = new HttpCaller(urlOf(cluster))) {

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.client.FunctionSettings;
 import io.berth.code.CodeClient;
-import io.berth.code.FunctionRuntime;
-import io.berth.code.Manifest;
 import io.berth.errors.Failure;
 import io.berth.functions.Deployment;
+import io.berth.manifest.FunctionRuntime;
+import io.berth.manifest.Manifest;
 import io.berth.ops.local.LocalCluster;
 import io.berth.packaging.Archive;
 import io.berth.packaging.RuntimeChoice;
@@ -30,7 +30,7 @@ public final class ProcessFunctions implements ScriptStore {
     @Override
     public FunctionSettings store(
             final LocalCluster cluster, final FunctionSettings function, final EchoScript script) {
-        return script(cluster, function, script.runtime(), script.source());
+        return script(cluster, function, FunctionRuntime.valueOf(script.name()), script.source());
     }
 
     /** Returns a variant of the drill in which each sandbox is a process. */

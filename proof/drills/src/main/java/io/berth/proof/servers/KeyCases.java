@@ -2,7 +2,7 @@ package io.berth.proof.servers;
 
 import io.berth.bench.Target;
 import io.berth.client.FunctionSettings;
-import io.berth.code.FunctionRuntime;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.proof.process.ProcessFunctions;
 import java.net.http.HttpRequest;
 import java.time.Duration;

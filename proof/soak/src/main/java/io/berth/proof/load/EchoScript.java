@@ -1,6 +1,5 @@
 package io.berth.proof.load;
 
-import io.berth.code.FunctionRuntime;
 import io.berth.schemas.protocol.PlacementKind;
 
 /**
@@ -9,7 +8,6 @@ import io.berth.schemas.protocol.PlacementKind;
  */
 public enum EchoScript {
     NODE(
-            FunctionRuntime.NODE,
             """
             const { setTimeout } = require("node:timers/promises");
 
@@ -24,7 +22,6 @@ public enum EchoScript {
             };
             """),
     PYTHON(
-            FunctionRuntime.PYTHON,
             """
             import time
 
@@ -38,16 +35,10 @@ public enum EchoScript {
                 return result
             """);
 
-    private final FunctionRuntime runtime;
     private final String source;
 
-    EchoScript(final FunctionRuntime runtime, final String source) {
-        this.runtime = runtime;
+    EchoScript(final String source) {
         this.source = source;
-    }
-
-    public FunctionRuntime runtime() {
-        return runtime;
     }
 
     public String source() {

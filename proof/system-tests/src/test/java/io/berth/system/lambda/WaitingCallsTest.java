@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.FunctionSettings;
-import io.berth.code.FunctionRuntime;
 import io.berth.history.CheckerSettings;
 import io.berth.history.HistoryChecker;
 import io.berth.history.HistoryReport;
+import io.berth.manifest.FunctionRuntime;
 import io.berth.ops.local.Signal;
 import io.berth.proof.process.ProcessFunctions;
 import io.berth.system.TestCluster;

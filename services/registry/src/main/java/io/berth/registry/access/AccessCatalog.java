@@ -3,7 +3,7 @@ package io.berth.registry.access;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.catalog.TenantDocuments;
 import io.berth.catalog.TenantStorage;
-import io.berth.code.Manifest;
+import io.berth.code.StoredDocument;
 import io.berth.control.ControlJson;
 import io.berth.control.front.SharedAccess;
 import io.berth.control.front.SharedKey;
@@ -188,10 +188,10 @@ public final class AccessCatalog {
                         return null;
                     }
                     final byte[] file = ControlJson.write(draft);
-                    if (file.length > Manifest.MAX_BYTES) {
+                    if (file.length > StoredDocument.MAX_BYTES) {
                         throw new Failure(
                                 "the access keys and hosts would exceed %d KiB: revoke keys that are expired or unused"
-                                        .formatted(Manifest.MAX_BYTES >> 10));
+                                        .formatted(StoredDocument.MAX_BYTES >> 10));
                     }
                     section.put("revision", ++revision[0])
                             .put("archive", storage.put(NameText.CLUSTER_TENANT, file));

@@ -1,10 +1,11 @@
-package io.berth.code;
+package io.berth.manifest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.code.StoredDocument;
 import io.berth.json.Json;
 
 /**
@@ -17,7 +18,7 @@ public enum FunctionSetting {
     DEAD_LETTER_QUEUE("/DeadLetterConfig/TargetArn", "deadLetterQueue", "dead-letter queue", 1_000),
     /** It is {@link #PER_TENANT} or empty, and is fixed when the function is created. */
     TENANT_ISOLATION(
-            "/TenancyConfig/TenantIsolationMode", "tenantIsolationMode", "tenant isolation", 64);
+            StoredDocument.TENANT_ISOLATION, "tenantIsolationMode", "tenant isolation", 64);
 
     /** The only value of {@link #TENANT_ISOLATION}. */
     public static final String PER_TENANT = "PER_TENANT";

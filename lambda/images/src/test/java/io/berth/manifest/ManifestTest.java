@@ -1,10 +1,15 @@
-package io.berth.code;
+package io.berth.manifest;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.code.BadCode;
+import io.berth.code.RuntimeLabels;
+import io.berth.code.StoredDocument;
+import io.berth.json.Json;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +55,7 @@ class ManifestTest {
         assertEquals(manifest, Manifest.parse(manifest.toBytes()));
         assertEquals(
                 Stream.concat(Stream.of(ZEROS), layers.stream().map(Layer::archive)).toList(),
-                Manifest.archivesIn(manifest.toBytes()));
+                StoredDocument.archivesIn(manifest.toBytes()));
     }
 
     @Test
@@ -82,9 +87,31 @@ class ManifestTest {
         final long before = liveHeap();
         for (int i = 0; i < 1_000; i++) {
             final String document = "{\"" + i + "n".repeat(40_000) + "\":1}";
-            assertTrue(Manifest.archivesIn(document.getBytes(StandardCharsets.UTF_8)).isEmpty());
+            assertTrue(
+                    StoredDocument.archivesIn(document.getBytes(StandardCharsets.UTF_8)).isEmpty());
         }
         assertTrue(liveHeap() - before < 20 << 20);
+    }
+
+    @Test
+    void shouldShowTheBalancerItsSizeAndItsTenantIsolation() {
+        final ObjectNode fields = Json.object();
+        FunctionSetting.TENANT_ISOLATION.set(fields, FunctionSetting.PER_TENANT);
+        final Map<String, String> attributes = Map.of(FunctionSetting.ATTRIBUTE, fields.toString());
+        final byte[] isolated =
+                new Manifest("t", FunctionRuntime.NODE, ZEROS, 7, "", Map.of(), attributes)
+                        .toBytes();
+
+        assertEquals("7", StoredDocument.fields(isolated).get(StoredDocument.ARCHIVE_BYTES));
+        assertTrue(StoredDocument.isolatesTenantIds(isolated));
+        assertFalse(StoredDocument.isolatesTenantIds(manifest("shop", ZEROS).toBytes()));
+    }
+
+    @Test
+    void shouldHaveOnlyRuntimesWhoseLabelsTheBalancerKnows() {
+        for (final FunctionRuntime runtime : FunctionRuntime.values()) {
+            assertTrue(RuntimeLabels.isAutomatic(runtime.label()), runtime::label);
+        }
     }
 
     private static long liveHeap() {

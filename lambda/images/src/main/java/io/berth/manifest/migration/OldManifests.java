@@ -1,4 +1,4 @@
-package io.berth.code.migration;
+package io.berth.manifest.migration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

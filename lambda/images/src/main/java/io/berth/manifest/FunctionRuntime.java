@@ -1,5 +1,7 @@
-package io.berth.code;
+package io.berth.manifest;
 
+import io.berth.code.BadCode;
+import io.berth.wire.LabelText;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -61,6 +63,11 @@ public enum FunctionRuntime {
     /** Returns the label that workers with this runtime have and that its functions require. */
     public String label() {
         return "runtime=" + offeredAs().text();
+    }
+
+    /** Returns the label of an interpreter's version, such as {@code runtime/python3.12}. */
+    public String label(final String version) {
+        return LabelText.PREFERRED + nameOf(version);
     }
 
     /**

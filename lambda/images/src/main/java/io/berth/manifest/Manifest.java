@@ -1,11 +1,12 @@
-package io.berth.code;
+package io.berth.manifest;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.berth.aws.Arn;
-import io.berth.code.migration.OldManifests;
+import io.berth.code.BadCode;
+import io.berth.code.CodeSource;
+import io.berth.code.StoredDocument;
+import io.berth.manifest.migration.OldManifests;
 import io.berth.storage.Sha256;
 import io.berth.wire.NameText;
 import java.io.ByteArrayOutputStream;
@@ -13,15 +14,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Everything that a worker needs to run a function in a process. The state machine stores the
@@ -42,9 +37,6 @@ public record Manifest(
         Map<String, String> environment,
         Map<String, String> attributes,
         SandboxOptions options) {
-    /** The maximum size of a manifest or any other document in the code store. */
-    public static final int MAX_BYTES = 256 << 10;
-
     /** The attribute with the application's region. */
     public static final String REGION = "region";
 
@@ -62,13 +54,9 @@ public record Manifest(
 
     private static final int MAX_ENVIRONMENT_BYTES = 32 << 10;
     private static final int MAX_HANDLER_LENGTH = 256;
-    private static final String ARCHIVE = "archive";
     private static final String VARIABLE = "environment.";
     private static final String ATTRIBUTE = "attributes.";
-
-    /** Disables the field name cache, which would retain thousands of long user-chosen names. */
-    private static final JsonFactory JSON =
-            JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build();
+    private static final JsonFactory JSON = new JsonFactory();
 
     /**
      * @throws BadCode if a field is invalid.
@@ -194,8 +182,8 @@ public record Manifest(
             json.writeStringField("tenant", tenant);
             json.writeStringField(
                     "runtime", runtime.text() + (secretVariables().isEmpty() ? "" : WITH_SECRETS));
-            json.writeStringField(ARCHIVE, archive);
-            json.writeStringField("archiveBytes", Long.toString(archiveBytes));
+            json.writeStringField(StoredDocument.ARCHIVE, archive);
+            json.writeStringField(StoredDocument.ARCHIVE_BYTES, Long.toString(archiveBytes));
             json.writeStringField("handler", handler);
             write(json, VARIABLE, environment);
             write(json, ATTRIBUTE, attributes);
@@ -208,9 +196,19 @@ public record Manifest(
         return bytes.toByteArray();
     }
 
+    /** Returns the manifest with this digest, after checking that it belongs to the tenant. */
+    public static Manifest read(final CodeSource source, final String tenant, final String digest)
+            throws IOException {
+        final Manifest manifest = parse(source.get(tenant, digest));
+        if (!manifest.tenant().equals(tenant)) {
+            throw new IOException("its manifest names another tenant");
+        }
+        return manifest;
+    }
+
     /** Parses the output of {@link #toBytes}. */
     public static Manifest parse(final byte[] bytes) throws IOException {
-        final Map<String, String> fields = fields(bytes);
+        final Map<String, String> fields = StoredDocument.fields(bytes);
         final String runtime = fields.getOrDefault("runtime", "").replace(WITH_SECRETS, "");
         try {
             return new Manifest(
@@ -218,60 +216,14 @@ public record Manifest(
                     runtime.equals(FunctionRuntime.IMAGE.text())
                             ? FunctionRuntime.IMAGE
                             : FunctionRuntime.parse(runtime),
-                    fields.get(ARCHIVE),
-                    Long.parseLong(fields.get("archiveBytes")),
+                    fields.get(StoredDocument.ARCHIVE),
+                    Long.parseLong(fields.get(StoredDocument.ARCHIVE_BYTES)),
                     fields.getOrDefault("handler", ""),
                     under(VARIABLE, fields),
                     under(ATTRIBUTE, fields),
                     SandboxOptions.of(OldManifests.upgraded(fields)));
         } catch (final IllegalArgumentException e) {
             throw new IOException("this version of Berth cannot read the function's manifest", e);
-        }
-    }
-
-    /** Returns the zips of code and layers in a document, even in a manifest of a later release. */
-    static List<String> archivesIn(final byte[] document) {
-        final Map<String, String> fields = fields(document);
-        return Stream.concat(
-                        Stream.of(ARCHIVE),
-                        IntStream.range(0, Layer.MAX_PER_FUNCTION)
-                                .mapToObj(i -> SandboxOptions.layerField(i, ARCHIVE)))
-                .map(fields::get)
-                .filter(Sha256::isDigest)
-                .toList();
-    }
-
-    /** Returns the digests in all fields named {@code archive}, at any depth of a JSON document. */
-    public static Set<String> archivesAnywhereIn(final byte[] document) {
-        final Set<String> archives = new LinkedHashSet<>();
-        try (JsonParser json = JSON.createParser(new String(document, StandardCharsets.UTF_8))) {
-            for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
-                if (token == JsonToken.VALUE_STRING
-                        && ARCHIVE.equals(json.currentName())
-                        && Sha256.isDigest(json.getText())) {
-                    archives.add(json.getText());
-                }
-            }
-            return archives;
-        } catch (final IOException e) {
-            return Set.of();
-        }
-    }
-
-    /** Returns the string fields of a JSON object, or an empty map for any other input. */
-    private static Map<String, String> fields(final byte[] bytes) {
-        final Map<String, String> fields = new HashMap<>();
-        try (JsonParser json = JSON.createParser(new String(bytes, StandardCharsets.UTF_8))) {
-            json.nextToken();
-            for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
-                if (json.nextToken() == JsonToken.VALUE_STRING) {
-                    fields.put(name, json.getText());
-                }
-                json.skipChildren();
-            }
-            return fields;
-        } catch (final IOException e) {
-            return Map.of();
         }
     }
 

@@ -1,5 +1,8 @@
-package io.berth.code;
+package io.berth.manifest;
 
+import static io.berth.code.StoredDocument.layerField;
+
+import io.berth.code.BadCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -119,9 +122,5 @@ public record SandboxOptions(
                         fields.get("logging.systemLevel"),
                         fields.get("logging.group")),
                 layers);
-    }
-
-    static String layerField(final int index, final String name) {
-        return "layer." + index + "." + name;
     }
 }

@@ -1,8 +1,10 @@
-package io.berth.code;
+package io.berth.manifest;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import io.berth.code.BadCode;
+import io.berth.code.StoredDocument;
 import io.berth.json.Json;
 import java.io.IOException;
 import java.util.Collection;
@@ -25,12 +27,10 @@ import java.util.stream.Collectors;
  * @param key selects a field of a secret that is a JSON object. It is empty for the whole value.
  */
 public record SecretReference(String name, String key) {
-    /** The characters and the length that Systems Manager or Secrets Manager allow. */
-    private static final String NAME = "[\\w/+=.@-]{1,1011}+";
-
     private static final String KEY = "[^:{}\\p{Cc}]{1,256}+";
     private static final Pattern REFERENCE =
-            Pattern.compile("\\{\\{berth-secret:(" + NAME + ")(?::(" + KEY + "))?}}");
+            Pattern.compile(
+                    "\\{\\{berth-secret:(" + StoredDocument.SECRET_NAME + ")(?::(" + KEY + "))?}}");
 
     /** Workers build command lines and caches from these variables, or the runtime prints them. */
     private static final Set<String> EXPOSED =
@@ -55,12 +55,12 @@ public record SecretReference(String name, String key) {
     }
 
     public static boolean isValid(final String name, final String key) {
-        return name.matches(NAME) && (key.isEmpty() || key.matches(KEY));
+        return name.matches(StoredDocument.SECRET_NAME) && (key.isEmpty() || key.matches(KEY));
     }
 
     /** Returns the name, or throws {@link BadCode}. */
     public static String checkName(final String name) {
-        if (!name.matches(NAME)) {
+        if (!name.matches(StoredDocument.SECRET_NAME)) {
             throw new BadCode(
                     "the name of a secret must have 1 to 1011 letters, digits or characters of /_+=.@-");
         }

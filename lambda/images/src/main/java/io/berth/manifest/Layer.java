@@ -1,5 +1,7 @@
-package io.berth.code;
+package io.berth.manifest;
 
+import io.berth.code.BadCode;
+import io.berth.code.StoredDocument;
 import io.berth.storage.Sha256;
 import java.util.regex.Pattern;
 
@@ -15,7 +17,7 @@ import java.util.regex.Pattern;
 public record Layer(
         String name, long version, String archive, long archiveBytes, long unpackedBytes) {
     /** The maximum number of layers of a function, as in Lambda. */
-    public static final int MAX_PER_FUNCTION = 5;
+    public static final int MAX_PER_FUNCTION = StoredDocument.MAX_LAYERS;
 
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_-]{1,140}");
 

@@ -1,11 +1,11 @@
-package io.berth.code.migration;
+package io.berth.manifest.migration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.berth.code.LogSettings;
-import io.berth.code.Manifest;
-import io.berth.code.SandboxOptions;
+import io.berth.manifest.LogSettings;
+import io.berth.manifest.Manifest;
+import io.berth.manifest.SandboxOptions;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

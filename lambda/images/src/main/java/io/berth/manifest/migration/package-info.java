@@ -1,2 +1,2 @@
 /** Reads the documents that earlier releases stored. */
-package io.berth.code.migration;
+package io.berth.manifest.migration;

@@ -1,4 +1,4 @@
-package io.berth.code;
+package io.berth.manifest;
 
 /**
  * A function's {@code LoggingConfig}. The levels apply only to the JSON format.
