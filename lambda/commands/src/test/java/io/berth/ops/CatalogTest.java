@@ -128,7 +128,8 @@ class CatalogTest {
         cluster.deploy(code, "FunctionName: f, AutoPublishAlias: live").ok();
         final int revision = cluster.catalog.find(NAME).version();
 
-        cluster.catalog.provision(cluster.catalog.read(NAME.withQualifier(qualifier)), 3);
+        LambdaCatalog.of(cluster.catalog)
+                .provision(cluster.catalog.read(NAME.withQualifier(qualifier)), 3);
 
         assertEquals(Map.of(qualifier, 3), provisioned());
         assertEquals(revision, cluster.catalog.find(NAME).version());
@@ -138,9 +139,10 @@ class CatalogTest {
     void shouldNotProvisionAFunctionThatHasChangedSinceItWasRead() throws IOException {
         cluster.deploy(code, "FunctionName: f").ok();
         final StoredFunction stale = cluster.catalog.read(NAME);
-        cluster.catalog.provision(cluster.catalog.read(NAME), 1);
+        LambdaCatalog.of(cluster.catalog).provision(cluster.catalog.read(NAME), 1);
 
-        assertThrows(ChangeRejected.class, () -> cluster.catalog.provision(stale, 3));
+        assertThrows(
+                ChangeRejected.class, () -> LambdaCatalog.of(cluster.catalog).provision(stale, 3));
         assertEquals(Map.of("$LATEST", 1), provisioned());
     }
 
@@ -151,7 +153,8 @@ class CatalogTest {
         final String properties =
                 "FunctionName: f, AutoPublishAlias: live, ProvisionedConcurrencyConfig: {ProvisionedConcurrentExecutions: 2}";
         cluster.deploy(code, properties).ok();
-        cluster.catalog.provision(cluster.catalog.read(NAME.withQualifier("live")), 7);
+        LambdaCatalog.of(cluster.catalog)
+                .provision(cluster.catalog.read(NAME.withQualifier("live")), 7);
         final Schedule step =
                 new Schedule(
                         "default",

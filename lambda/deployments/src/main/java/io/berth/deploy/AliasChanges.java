@@ -4,6 +4,7 @@ import io.berth.catalog.AliasEditor;
 import io.berth.catalog.Change;
 import io.berth.catalog.StoredFunction;
 import io.berth.client.FunctionSettings;
+import io.berth.functions.LambdaCatalog;
 import io.berth.manifest.Manifest;
 import io.berth.templates.FunctionSpec;
 import io.berth.wire.Qualifier;
@@ -147,7 +148,7 @@ final class AliasChanges {
     /** A retained version is not marked as the application's, so no later release deletes it. */
     private Change publication(final StoredFunction now) {
         if (!spec.retainsVersions()) {
-            cluster.catalog
+            LambdaCatalog.of(cluster.catalog)
                     .nextVersion(now)
                     .ifPresent(next -> next.setApplication(plan.application));
         }

@@ -5,14 +5,20 @@ import io.berth.catalog.Catalog;
 import io.berth.catalog.CatalogExtension;
 import io.berth.catalog.Change;
 import io.berth.catalog.FunctionFiles;
+import io.berth.catalog.ServerFunctions;
+import io.berth.catalog.StoredFunction;
 import io.berth.client.ClusterHandle;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
+import io.berth.errors.Failure;
 import io.berth.manifest.FunctionSetting;
 import io.berth.manifest.Manifest;
+import io.berth.wire.Qualifier;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** What the platform adds to a {@link Catalog}: event settings, images and layers. */
@@ -90,6 +96,62 @@ public final class LambdaCatalog implements CatalogExtension {
     @Override
     public void onDeleted(final FunctionName name) {
         events.onDeleted(name);
+    }
+
+    /**
+     * Returns the version that publishing would create, for its notes. An unchanged function gets
+     * none.
+     */
+    public Optional<StoredFunction> nextVersion(final StoredFunction function) {
+        return Optional.of(function.asVersion(function.versions().nextVersion()))
+                .filter(next -> makesVersion(function, catalog.describe(function).settings()));
+    }
+
+    /** Returns whether these settings differ from those of the newest version, if there is one. */
+    public boolean makesVersion(final StoredFunction function, final FunctionSettings wanted) {
+        final List<Qualifier> versions = function.versions().versions();
+        final FunctionInfo newest =
+                catalog.describe(function.as(versions.get(versions.size() - 1).name()));
+        return versions.size() == 1
+                || !sandboxOf(newest.settings()).equals(sandboxOf(wanted))
+                || newest.perSandbox() != catalog.describe(function).perSandbox();
+    }
+
+    private static List<Object> sandboxOf(final FunctionSettings settings) {
+        return List.of(
+                settings.kind(),
+                settings.code(),
+                settings.memoryMb(),
+                settings.timeoutNs(),
+                settings.expectedStartUpNs(),
+                settings.labels());
+    }
+
+    /**
+     * Sets the provisioned concurrency of a function, version or alias that is unchanged since it
+     * was read.
+     */
+    public void provision(final StoredFunction function, final int sandboxes) {
+        final Qualifier of = function.qualifier();
+        if (of.provisioned() == sandboxes) {
+            return;
+        }
+        if (of.route().version() != 0) {
+            catalog.apply(function.versions(), Change.provision(of, sandboxes));
+        } else if (of.isAlias()) {
+            throw new Failure(
+                    "an alias with provisioned concurrency must point at published versions");
+        } else {
+            // The code stays the same, so this needs none of the handover of a Change.Deploy.
+            final FunctionSettings settings =
+                    catalog.describe(function)
+                            .settings()
+                            .with(s -> s.provisionedConcurrency = sandboxes);
+            if (ServerFunctions.hasServers(settings)) {
+                throw ServerFunctions.takesNoProvisioning(settings);
+            }
+            catalog.apply(function.versions(), (cluster, read) -> cluster.deploy(read, settings));
+        }
     }
 
     /** Returns the queue of {@code $LATEST}, which all versions use, or an empty string. */

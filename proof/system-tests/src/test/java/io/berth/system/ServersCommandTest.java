@@ -15,6 +15,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.berth.catalog.Catalog;
 import io.berth.concurrent.Await;
 import io.berth.errors.UserError;
+import io.berth.functions.LambdaCatalog;
 import io.berth.metrics.HttpAddress;
 import io.berth.proof.harness.Harness;
 import io.berth.testing.Berth;
@@ -236,9 +237,12 @@ class ServersCommandTest {
                                 cluster.ask(
                                         cell -> {
                                             final Catalog catalog = cell.catalog(warning -> {});
-                                            catalog.provision(
-                                                    catalog.read(cell.nameOf("default", "plain")),
-                                                    1);
+                                            LambdaCatalog.of(catalog)
+                                                    .provision(
+                                                            catalog.read(
+                                                                    cell.nameOf(
+                                                                            "default", "plain")),
+                                                            1);
                                             return catalog;
                                         }));
         assertHas(scheduled.getMessage(), "no provisioned concurrency");

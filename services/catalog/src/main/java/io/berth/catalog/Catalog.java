@@ -4,7 +4,6 @@ import io.berth.aws.FunctionName;
 import io.berth.client.AdminReply;
 import io.berth.client.ClusterHandle;
 import io.berth.client.FunctionInfo;
-import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.client.Handovers;
 import io.berth.code.CodeClient;
@@ -183,59 +182,6 @@ public final class Catalog {
             extension.afterNewCode(name, before, change);
         }
         return Optional.of(reply.version());
-    }
-
-    /**
-     * Returns the version that publishing would create, for its notes. An unchanged function gets
-     * none.
-     */
-    public Optional<StoredFunction> nextVersion(final StoredFunction function) {
-        return Optional.of(function.asVersion(function.versions().nextVersion()))
-                .filter(next -> makesVersion(function, describe(function).settings()));
-    }
-
-    /** Returns whether these settings differ from those of the newest version, if there is one. */
-    public boolean makesVersion(final StoredFunction function, final FunctionSettings wanted) {
-        final List<Qualifier> versions = function.versions().versions();
-        final FunctionInfo newest = describe(function.as(versions.get(versions.size() - 1).name()));
-        return versions.size() == 1
-                || !sandboxOf(newest.settings()).equals(sandboxOf(wanted))
-                || newest.perSandbox() != describe(function).perSandbox();
-    }
-
-    private static List<Object> sandboxOf(final FunctionSettings settings) {
-        return List.of(
-                settings.kind(),
-                settings.code(),
-                settings.memoryMb(),
-                settings.timeoutNs(),
-                settings.expectedStartUpNs(),
-                settings.labels());
-    }
-
-    /**
-     * Sets the provisioned concurrency of a function, version or alias that is unchanged since it
-     * was read.
-     */
-    public void provision(final StoredFunction function, final int sandboxes) {
-        final Qualifier of = function.qualifier();
-        if (of.provisioned() == sandboxes) {
-            return;
-        }
-        if (of.route().version() != 0) {
-            apply(function.versions(), Change.provision(of, sandboxes));
-        } else if (of.isAlias()) {
-            throw new Failure(
-                    "an alias with provisioned concurrency must point at published versions");
-        } else {
-            // The code stays the same, so this needs none of the handover of a Change.Deploy.
-            final FunctionSettings settings =
-                    describe(function).settings().with(s -> s.provisionedConcurrency = sandboxes);
-            if (ServerFunctions.hasServers(settings)) {
-                throw ServerFunctions.takesNoProvisioning(settings);
-            }
-            apply(function.versions(), (cluster, read) -> cluster.deploy(read, settings));
-        }
     }
 
     /**

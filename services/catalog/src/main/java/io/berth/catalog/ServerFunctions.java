@@ -73,7 +73,7 @@ public final class ServerFunctions {
                 "code, runtime, layers or variables: change them on the servers, or deploy the code under another name");
     }
 
-    static UserError takesNoProvisioning(final FunctionSettings function) {
+    public static UserError takesNoProvisioning(final FunctionSettings function) {
         return lacks(
                 function, "provisioned concurrency: the slots of its servers are always ready");
     }

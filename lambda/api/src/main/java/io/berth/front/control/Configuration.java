@@ -126,8 +126,8 @@ final class Configuration {
                                             catalog.code,
                                             settings().tenant(),
                                             published.definition.former.archive()));
-            if (!catalog.makesVersion(
-                    function, with(same, image.uri()).store(null, new Warnings()))) {
+            if (!LambdaCatalog.of(catalog)
+                    .makesVersion(function, with(same, image.uri()).store(null, new Warnings()))) {
                 return newest.qualifier().route().version();
             }
         }

@@ -305,7 +305,8 @@ final class FunctionRoutes {
                             input.checkRevision(function);
                             final Configuration current = Configuration.read(catalog, function);
                             checkCode(input.text("CodeSha256", 256), current.codeSha256());
-                            final Optional<StoredFunction> next = catalog.nextVersion(function);
+                            final Optional<StoredFunction> next =
+                                    LambdaCatalog.of(catalog).nextVersion(function);
                             next.ifPresent(any -> function.advanceRevision());
                             if (description != null) {
                                 next.ifPresent(one -> one.edit().put("Description", description));

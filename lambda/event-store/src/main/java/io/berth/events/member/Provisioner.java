@@ -9,6 +9,7 @@ import io.berth.client.ClusterHandle;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.errors.Failure;
 import io.berth.events.Target;
+import io.berth.functions.LambdaCatalog;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -74,7 +75,7 @@ final class Provisioner {
                                 target.qualifier().isEmpty() ? null : target.qualifier()));
         // From here on, the cluster rejects the change if another one comes first.
         require(isCurrent);
-        catalog.provision(function, sandboxes);
+        LambdaCatalog.of(catalog).provision(function, sandboxes);
     }
 
     private static void require(final BooleanSupplier isCurrent) {

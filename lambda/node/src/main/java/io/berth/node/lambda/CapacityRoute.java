@@ -10,7 +10,9 @@ import io.berth.placement.view.FunctionIds;
 import io.berth.placement.view.FunctionLimits;
 import io.berth.placement.view.FunctionListing;
 import io.berth.requests.FunctionCapacity;
+import io.berth.requests.ProvisionedMemory;
 import io.berth.schemas.protocol.SandboxKind;
+import io.berth.wire.Qualifier;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +56,22 @@ final class CapacityRoute implements ControlRoute {
                                 .findFirst()
                                 .map(CapacityRoute::digestsOf)
                                 .orElse(List.of("", "")));
+    }
+
+    /** Serves what the event store has to meter as provisioned concurrency. */
+    public void serveProvisioned(final ControlRequest request) throws IOException {
+        answer(request, CapacityRoute::provisioned);
+    }
+
+    private static List<ProvisionedMemory> provisioned(final CallJournal leader) {
+        return leader.directory().provisioned().stream()
+                .map(
+                        one ->
+                                new ProvisionedMemory(
+                                        one.tenant(),
+                                        Qualifier.withoutVersion(one.name()),
+                                        one.memoryMb()))
+                .toList();
     }
 
     private static List<String> digestsOf(final FunctionListing.Item version) {

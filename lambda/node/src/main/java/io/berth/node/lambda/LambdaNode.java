@@ -36,12 +36,14 @@ public final class LambdaNode implements NodeExtension {
         final ClusterLogsRoute logs = new ClusterLogsRoute(window);
         control.route(LogQuery.PATH, logs);
         control.route(LogScan.PATH, logs::serveScan);
-        control.route(FunctionCapacity.PATH, new CapacityRoute(window));
-        control.route(FunctionCapacity.MANIFEST_PATH, new CapacityRoute(window)::serveManifest);
-        control.route(FunctionCapacity.DOCUMENTS_PATH, new CapacityRoute(window)::serveDocuments);
-        control.route(RuntimeInventory.PATH, new RuntimesRoute(window));
-        control.route(ImageRequest.PATH, new ImageRoute(window));
-        control.route(ProvisionedMemory.PATH, new ProvisionedRoute(window));
+        final CapacityRoute capacity = new CapacityRoute(window);
+        control.route(FunctionCapacity.PATH, capacity);
+        control.route(FunctionCapacity.MANIFEST_PATH, capacity::serveManifest);
+        control.route(FunctionCapacity.DOCUMENTS_PATH, capacity::serveDocuments);
+        final RuntimesRoute runtimes = new RuntimesRoute(window);
+        control.route(RuntimeInventory.PATH, runtimes);
+        control.route(ImageRequest.PATH, runtimes::serveImage);
+        control.route(ProvisionedMemory.PATH, capacity::serveProvisioned);
         hints = new HintSender(window, context.code().orElseThrow().store()).start();
     }
 
