@@ -94,6 +94,25 @@ class BalancerClusterTest {
         }
     }
 
+    @Test
+    void shouldRefuseANodeThatWouldBeTheOnlyMemberOfAnEventStore() throws IOException {
+        try (InstalledHosts cluster = new InstalledHosts(directory, 1, Installation.BALANCER_DEB)) {
+            final TestHost first = cluster.server(1);
+            final TestHost full = cluster.operator();
+            first.run(INIT + " --hosts 10.0.0.1 --roles node,operator");
+            final String token =
+                    find(first.run("berth token create --role node"), "berth-token-\\S+");
+            Files.copy(Installation.DEB, full.home().resolve("berth.deb"));
+            full.run("dpkg --install --force-depends --no-triggers berth.deb");
+
+            assertFinds(
+                    full.run(
+                            1, "echo " + token + " | berth join --token-file - --replace 10.0.0.1"),
+                    "nodes have only the balancer");
+            full.run(2, "ls /etc/berth/events.properties");
+        }
+    }
+
     private static String request(final int server) {
         return "curl -sS --cacert .config/berth/ca/*.crt --connect-to ::10.0.0.%s: https://api.default.apps.example.com:9000/"
                 .formatted(server);

@@ -262,7 +262,12 @@ public final class JoinHostCommand extends HostCommand {
                             return ask(
                                     ControlChannel.pinned(
                                             node, HexFormat.of().parseHex(token.fingerprint())),
-                                    ControlChannel.request(path, JoinMessages.KNOWS_LINKS, true),
+                                    ControlChannel.request(
+                                            path,
+                                            JoinMessages.KNOWS_LINKS,
+                                            true,
+                                            JoinMessages.BALANCER_ONLY,
+                                            EventStoreTools.INSTALLED.isEmpty()),
                                     body);
                         } catch (final IOException ex) {
                             failures.put(node, ex);

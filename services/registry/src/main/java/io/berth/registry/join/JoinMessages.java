@@ -46,6 +46,9 @@ public final class JoinMessages {
     /** A parameter without which a node of release 0.5 refuses a host if links are required. */
     public static final String KNOWS_LINKS = "links";
 
+    /** A parameter that is {@code true} if the host lacks the platform. */
+    public static final String BALANCER_ONLY = "balancer";
+
     public static final String DEFAULT_DOMAIN = "apps.internal";
 
     private static final String PURPOSE = "join";

@@ -94,7 +94,14 @@ public final class JoinRoutes implements AutoCloseable {
         final Application application =
                 ControlJson.read(request.body(MAX_BYTES), Application.class);
         application.verify();
-
+        // The host would start an event store member that never finds the others.
+        if (application.host().has(HostRole.NODE)
+                && EventStoreTasks.find().isEmpty()
+                && !Boolean.parseBoolean(request.parameter(JoinMessages.BALANCER_ONLY))) {
+            throw new ControlException(
+                    ControlException.REFUSED,
+                    "this cluster's nodes have only the balancer: install the package berth-balancer on this host, or berth on all of theirs");
+        }
         request.answerJson(admissions.join(application, isCheck));
     }
 
