@@ -60,7 +60,7 @@ lengthen_timeouts() {
     cell.worker.short.grace=25s cell.placement.expiry=20s >>/etc/berth/node.properties
 }
 
-# Follows the manual of release 0.3.
+# Follows the manual of the previous release.
 set_up_by_hand() {
   local key
   export BERTH_JAVA_OPTS='-XX:TieredStopAtLevel=1 -XX:SharedArchiveFile=/test/installed.jsa'

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("release")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class SystemdTest {
-    private static final String RELEASE_0_3 = "b1662224";
+    private static final String PREVIOUS_RELEASE = "30cda93b8";
     private static final String ALL = "events front-end node tmp worker";
 
     /** The megabytes that fit into a default /tmp. */
@@ -33,12 +33,16 @@ class SystemdTest {
     }
 
     @Test
-    void shouldUpgradeARootWorkerEnforceLimitsAndReturnAfterAReboot() throws Exception {
+    void shouldUpgradeEnforceLimitsAndReturnAfterAReboot() throws Exception {
         try (DebianGuest guest =
                 new DebianGuest(
                         "upgrade",
                         directory,
-                        Map.of("old", DebianGuest.packageOf(RELEASE_0_3), "new", Installation.DEB),
+                        Map.of(
+                                "old",
+                                DebianGuest.packageOf(PREVIOUS_RELEASE),
+                                "new",
+                                Installation.DEB),
                         "archive_classes new; archive_classes old; install_package old; set_up_by_hand")) {
             assertEquals("cgroup2fs", guest.run("stat -f -c %T /sys/fs/cgroup"));
             guest.run("await_ready; create probe");
@@ -89,7 +93,7 @@ class SystemdTest {
 
     private static void assertUpgrades(final DebianGuest guest) throws IOException {
         final String processes = guest.run("property MainPID");
-        assertFinds(guest.run("install_package new"), "worker now belongs to the user berth");
+        guest.run("install_package new");
         assertEquals(processes, guest.run("property MainPID"));
         guest.run("echo berth.links=off >>/etc/berth/node.properties");
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Changes with several parts, and lists, on today's nodes and on those of release 0.2. */
+/** Changes with several parts, and lists, on today's nodes and on those of the previous release. */
 @Tag("long")
 @Timeout(180)
 @Tag("concurrent")

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * What programs do with the client library. {@link MixedFleet} loads these classes once with a
- * release's library and once with today's, so they may use only the public API of version 0.2. A
+ * release's library and once with today's, so they may use only the public API that both have. A
  * scenario takes the ingress endpoints and the labels of the workers to use.
  */
 public final class PeerScenarios {

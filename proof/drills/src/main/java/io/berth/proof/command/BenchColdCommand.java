@@ -40,7 +40,7 @@ final class BenchColdCommand extends ReportingCommand {
     @Option(
             names = "--baseline",
             paramLabel = "BERTH",
-            description = "The berth command of the build to compare with, release 0.2 or later.")
+            description = "The berth command of the build to compare with.")
     private Path baseline;
 
     @Option(

@@ -42,7 +42,7 @@ final class BenchCostCommand extends ReportingCommand {
     @Option(
             names = "--baseline",
             paramLabel = "BERTH",
-            description = "The berth command of the build to compare with, release 0.3 or later.")
+            description = "The berth command of the build to compare with.")
     private Path baseline;
 
     @Option(
