@@ -242,9 +242,8 @@
           <artifactId>maven-jar-plugin</artifactId><version>3.4.2</version>
           <configuration>
             <archive>
-              <!-- "java -jar" on one that has a main class, beside its libraries, then needs no other option. -->
+              <!-- A jar on the class path finds the libraries beside it. None has a main class, because it would miss the platform. -->
               <manifest><addClasspath>true</addClasspath></manifest>
-              <manifestEntries><Add-Opens>java.base/jdk.internal.misc</Add-Opens></manifestEntries>
             </archive>
           </configuration>
         </plugin>

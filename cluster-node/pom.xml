@@ -25,15 +25,4 @@
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive><manifest><mainClass>io.berth.node.BerthNode</mainClass></manifest></archive>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -34,10 +34,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>
-            <manifest>
-              <mainClass>io.berth.ops.BerthCommand</mainClass>
-              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
-            </manifest>
+            <manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest>
           </archive>
         </configuration>
       </plugin>

@@ -78,9 +78,6 @@
     <plugins>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive><manifest><mainClass>io.berth.front.BerthFrontEnd</mainClass></manifest></archive>
-        </configuration>
         <executions>
           <execution>
             <!-- The platform's tests use the test server. They depend on this jar even in a build that skips tests. -->

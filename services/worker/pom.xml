@@ -43,16 +43,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifest><mainClass>io.berth.worker.BerthWorker</mainClass></manifest>
-            <!-- With "java -jar", the worker finds the platform if it is installed. The JVM skips a missing jar. -->
-            <manifestEntries><Class-Path>runtimes-${project.version}.jar</Class-Path></manifestEntries>
-          </archive>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
 </project>
