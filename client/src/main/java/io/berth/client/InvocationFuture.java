@@ -1,6 +1,9 @@
 package io.berth.client;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * A call in progress. The future completes normally with the outcome, exactly once. Only {@link
@@ -75,4 +78,47 @@ public abstract class InvocationFuture extends CompletableFuture<InvocationResul
 
     /** Throws on the client's thread. */
     void refuseClientThread() {}
+
+    /**
+     * A stage that is chained to a call. Like the call, it refuses to block the client's thread.
+     */
+    private static final class DependentFuture<T> extends CompletableFuture<T> {
+        private final InvocationFuture call;
+
+        DependentFuture(final InvocationFuture call) {
+            this.call = call;
+        }
+
+        @Override
+        public T join() {
+            beforeWait();
+            return super.join();
+        }
+
+        @Override
+        public T get() throws InterruptedException, ExecutionException {
+            beforeWait();
+            return super.get();
+        }
+
+        @Override
+        public T get(final long timeout, final TimeUnit unit)
+                throws InterruptedException, ExecutionException, TimeoutException {
+            if (timeout > 0) {
+                beforeWait();
+            }
+            return super.get(timeout, unit);
+        }
+
+        @Override
+        public <U> CompletableFuture<U> newIncompleteFuture() {
+            return new DependentFuture<>(call);
+        }
+
+        private void beforeWait() {
+            if (!isDone()) {
+                call.refuseClientThread();
+            }
+        }
+    }
 }

@@ -13,9 +13,11 @@ import io.berth.node.repair.NodeIntegrity;
 import io.berth.node.repair.NodeRepair;
 import io.berth.node.storage.CodeKeeper;
 import io.berth.placement.view.ClusterOverview;
+import io.berth.placement.view.ServerStatus;
 import io.berth.transport.NetworkMetrics;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Reports a node's metrics and health from its counters and its service. Thread-safe. */
@@ -152,6 +154,46 @@ final class NodeMonitor implements Monitored {
                     "When the last scrub found the Raft log and snapshots intact, 0 before the"
                             + " first",
                     integrity.lastScrubS());
+        }
+    }
+
+    /** Converts the servers of functions to metrics, which only the leader reports. */
+    private static final class ServerMetrics {
+        private ServerMetrics() {}
+
+        static void add(final Samples samples, final List<ServerStatus> servers) {
+            for (final ServerStatus one : servers) {
+                final String[] labels = {
+                    "tenant", one.tenant(), "function", one.function(), "server", one.address()
+                };
+                samples.add(
+                        "berth_server_slots",
+                        "Calls that a server takes at once",
+                        one.slots(),
+                        labels);
+                samples.add(
+                        "berth_server_busy_slots",
+                        "Slots of a server that calls and bookings hold",
+                        one.busy(),
+                        labels);
+                samples.add(
+                        "berth_server_calls_total",
+                        "Calls that have ended on a server",
+                        one.calls(),
+                        labels);
+                samples.add(
+                        "berth_server_state",
+                        "1 for the state that a server is in",
+                        1,
+                        "tenant",
+                        one.tenant(),
+                        "function",
+                        one.function(),
+                        "server",
+                        one.address(),
+                        "state",
+                        one.state().word());
+            }
         }
     }
 }

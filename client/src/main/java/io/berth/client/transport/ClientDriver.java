@@ -6,6 +6,9 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.berth.config.IngressEndpoints;
 import io.berth.config.LocalUsers;
+import io.berth.schemas.payload.MessageHeaderDecoder;
+import io.berth.schemas.payload.ResultAckDecoder;
+import io.berth.transport.CorkRule;
 import io.berth.transport.DriverDirectory;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.DutyCycle;
@@ -20,6 +23,7 @@ import io.berth.transport.WakingIdleStrategy;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 import org.agrona.SystemUtil;
 import org.agrona.concurrent.AgentInvoker;
@@ -346,5 +350,24 @@ public final class ClientDriver implements AutoCloseable {
     private static IdleStrategy newIdleStrategy() {
         return new BackoffIdleStrategy(
                 1, 1, TimeUnit.MICROSECONDS.toNanos(1), TimeUnit.MICROSECONDS.toNanos(100));
+    }
+
+    /**
+     * Delays result acknowledgements, which only free memory, so that they share a later datagram.
+     */
+    private static final class AckCorkRule implements CorkRule {
+        private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+        private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+
+        @Override
+        public long patienceNs(
+                final int streamId, final DirectBuffer buffer, final int offset, final int length) {
+            return streamId == PayloadChannels.RUN_STREAM_ID
+                            && header.wrap(buffer, offset).templateId()
+                                    == ResultAckDecoder.TEMPLATE_ID
+                    ? PATIENCE_NS
+                    : 0;
+        }
     }
 }

@@ -341,28 +341,6 @@ public final class OperatorPages {
             int priority,
             boolean cancelling,
             PlacementKind kind) {
-        public InvocationDescription withCause(final RejectReason other) {
-            return new InvocationDescription(
-                    invocationId,
-                    functionId,
-                    tenant,
-                    function,
-                    clientId,
-                    token,
-                    sandboxId,
-                    workerId,
-                    worker,
-                    ageNs,
-                    remainingNs,
-                    placedNs,
-                    position,
-                    state,
-                    other,
-                    priority,
-                    cancelling,
-                    kind);
-        }
-
         void digest(final StateDigest digest) {
             digest.add(invocationId).add(functionId).add(clientId).add(token);
             digest.add(tenant).add(function).add(worker);

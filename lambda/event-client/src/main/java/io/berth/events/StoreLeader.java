@@ -92,4 +92,26 @@ final class StoreLeader {
             // The known members may come back before the nodes do.
         }
     }
+
+    /** Supplies a cluster's key, and reads its file at most once a second. Thread-safe. */
+    private static final class RecentKey implements Supplier<Identity> {
+        private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(1);
+
+        private final Supplier<Identity> file;
+        private Identity identity;
+        private long readNs = System.nanoTime() - FRESH_NS;
+
+        RecentKey(final Supplier<Identity> file) {
+            this.file = file;
+        }
+
+        @Override
+        public synchronized Identity get() {
+            if (System.nanoTime() - readNs >= FRESH_NS) {
+                identity = file.get();
+                readNs = System.nanoTime();
+            }
+            return identity;
+        }
+    }
 }

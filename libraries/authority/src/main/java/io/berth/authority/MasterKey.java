@@ -256,10 +256,6 @@ public final class MasterKey {
         return KEY_ID.matcher(text).results().map(match -> match.group(1)).toList();
     }
 
-    public static boolean isSealed(final String text) {
-        return text.startsWith(SEALED);
-    }
-
     /** Returns whether a value is sealed with the key that encrypts now. */
     public boolean isCurrent(final String sealed) {
         return sealed.startsWith(SEALED + id() + ':');

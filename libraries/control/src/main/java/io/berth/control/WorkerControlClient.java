@@ -8,6 +8,7 @@ import io.berth.tls.ServerRole;
 import io.berth.tls.TlsClient;
 import io.berth.wire.KeyFile;
 import io.berth.wire.NodeProof;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -17,6 +18,8 @@ import java.net.URLDecoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodySubscriber;
+import java.net.http.HttpResponse.BodySubscribers;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -218,6 +221,47 @@ public final class WorkerControlClient {
         }
         if (!answer.complete(response.body())) {
             CloseHelper.quietClose(response.body());
+        }
+    }
+
+    /**
+     * A response body with a timeout, because the JDK's client waits forever for a stalled peer.
+     */
+    private static final class TimedBody extends FilterInputStream {
+        private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+        private TimedBody(
+                final InputStream body, final BodySubscriber<?> source, final long limitMs) {
+            super(body);
+            closed.orTimeout(limitMs, TimeUnit.MILLISECONDS)
+                    .whenComplete(
+                            (any, late) -> {
+                                CloseHelper.quietClose(body);
+                                if (late != null) {
+                                    source.onError(late); // wakes the reader
+                                }
+                            });
+        }
+
+        static BodySubscriber<InputStream> within(final long limitMs) {
+            final BodySubscriber<InputStream> source = BodySubscribers.ofInputStream();
+            return BodySubscribers.mapping(source, body -> new TimedBody(body, source, limitMs));
+        }
+
+        @Override
+        public int read(final byte[] to, final int offset, final int length) throws IOException {
+            try {
+                return super.read(to, offset, length);
+            } catch (final IOException cut) {
+                throw closed.isCompletedExceptionally()
+                        ? new HttpTimeoutException("too slow")
+                        : cut;
+            }
+        }
+
+        @Override
+        public void close() {
+            closed.complete(null);
         }
     }
 }

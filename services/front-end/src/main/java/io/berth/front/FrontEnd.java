@@ -582,4 +582,23 @@ public final class FrontEnd implements Monitored, AutoCloseable {
             throw new ConfigurationException(unreadable.getMessage());
         }
     }
+
+    /** A front end's metrics with those that name tenants, which its public port must not show. */
+    private record OperatorMetrics(Monitored frontEnd, HttpFigures figures) implements Monitored {
+        @Override
+        public String whyNotLive() {
+            return frontEnd.whyNotLive();
+        }
+
+        @Override
+        public String whyNotReady() {
+            return frontEnd.whyNotReady();
+        }
+
+        @Override
+        public void collect(final Samples samples) {
+            frontEnd.collect(samples);
+            figures.collect(samples);
+        }
+    }
 }

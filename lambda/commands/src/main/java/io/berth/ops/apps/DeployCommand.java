@@ -1,6 +1,7 @@
 package io.berth.ops.apps;
 
 import io.berth.catalog.TenantIsolationMode;
+import io.berth.client.FunctionVersions;
 import io.berth.concurrent.Cleanup;
 import io.berth.deploy.AliasRollouts;
 import io.berth.deploy.AppCluster;
@@ -25,7 +26,10 @@ import io.berth.ops.cli.Output;
 import io.berth.ops.code.BuildOptions;
 import io.berth.ops.code.ChangeWatch;
 import io.berth.ops.code.LocalStart;
+import io.berth.ops.functions.RolloutText;
 import io.berth.ops.output.ProgressLine;
+import io.berth.rollout.Rollout;
+import io.berth.rollout.RolloutPlan;
 import io.berth.templates.Addresses;
 import io.berth.templates.Application;
 import io.berth.templates.FunctionSpec;
@@ -33,7 +37,9 @@ import io.berth.templates.MissingValue;
 import io.berth.templates.QueueBroker;
 import io.berth.templates.project.Templates;
 import io.berth.text.PlainText;
+import io.berth.wire.Route;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -496,6 +503,55 @@ public final class DeployCommand extends AppCommand {
         } finally {
             report.starts(starts.results());
             report.json.put("rollouts", rollouts.json);
+        }
+    }
+
+    /** Prints the progress of a deployment's rollouts, and collects their reports. Thread-safe. */
+    private static final class RolloutReport implements AliasRollouts.Display {
+        final List<Map<String, Object>> json = new CopyOnWriteArrayList<>();
+
+        private final PrintStream out;
+
+        RolloutReport(final PrintStream out) {
+            this.out = out;
+        }
+
+        /** Keeps the lines of one rollout together. */
+        private synchronized void print(final Runnable lines) {
+            lines.run();
+        }
+
+        @Override
+        public AliasRollouts.Progress begin(
+                final FunctionVersions function, final RolloutPlan plan) {
+            final RolloutText text = new RolloutText(function, plan, out);
+            return new AliasRollouts.Progress() {
+                @Override
+                public void onShift(final Route route) {
+                    print(() -> text.onShift(route));
+                }
+
+                @Override
+                public void onStepEnd(final Rollout.Step step) {
+                    print(
+                            () -> {
+                                out.printf(
+                                        "calls of %s:%s in this step%n",
+                                        function.name(), plan.alias());
+                                text.onStepEnd(step);
+                            });
+                }
+
+                @Override
+                public void onWarning(final String warning) {
+                    print(() -> text.onWarning(warning));
+                }
+
+                @Override
+                public void onEnd(final Rollout.Result result) {
+                    print(() -> json.add(text.end(result)));
+                }
+            };
         }
     }
 }

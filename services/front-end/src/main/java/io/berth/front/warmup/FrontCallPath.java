@@ -42,10 +42,15 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 import org.agrona.CloseHelper;
 
 /**
@@ -211,5 +216,34 @@ public final class FrontCallPath implements CallWarmUp.CallPath {
     public void close() {
         CloseHelper.quietCloseAll(callers);
         CloseHelper.quietCloseAll(client, server);
+    }
+
+    /** A TLS client that trusts only the front end's own certificate. */
+    private static final class OwnTls {
+        private final TrustManagerFactory trust;
+
+        OwnTls(final X509Certificate own) throws IOException {
+            try {
+                final KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+                store.load(null, null);
+                store.setCertificateEntry("own", own);
+                trust = TrustManagerFactory.getInstance("PKIX");
+                trust.init(store);
+            } catch (final GeneralSecurityException problem) {
+                throw new IOException(problem);
+            }
+        }
+
+        /** Uses a new context, because a resumed session would skip most of the handshake. */
+        Socket secure(final Socket plain) throws IOException {
+            try {
+                final SSLContext context = SSLContext.getInstance("TLS");
+                context.init(null, trust.getTrustManagers(), null);
+                return context.getSocketFactory()
+                        .createSocket(plain, StandInLink.HOST, plain.getPort(), true);
+            } catch (final GeneralSecurityException problem) {
+                throw new IOException(problem);
+            }
+        }
     }
 }
