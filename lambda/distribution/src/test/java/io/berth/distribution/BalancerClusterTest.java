@@ -91,6 +91,13 @@ class BalancerClusterTest {
                             "tar xf backup.tar; berth init --hosts 10.0.0.2 --from backup --master-key master.key --revoke-keys none"),
                     "in this backup needs the Lambda platform");
             lean.run(2, "ls /etc/berth/node.properties");
+
+            final String worker =
+                    find(first.run("berth token create --role worker"), "berth-token-\\S+");
+            lean.run("echo " + worker + " | berth join --token-file -");
+            assertFinds(
+                    first.run("berth servers create files; berth logs files 2>&1 || true"),
+                    "10\\.0\\.0\\.2.*does not know this request");
         }
     }
 

@@ -48,7 +48,7 @@ final class LogGatherer {
                             cursor.put(worker, answer.untilMs());
                         });
         final Map<String, String> unanswered =
-                poll.askPlatform(workers, worker -> forWorker(query, worker));
+                poll.ask(workers, worker -> forWorker(query, worker));
         final List<LogLine> found = lines.lines();
         final long startMs =
                 lines.isCut() && !found.isEmpty() ? found.get(0).timeMs() : query.afterMs();
@@ -101,7 +101,7 @@ final class LogGatherer {
                                 LIMIT,
                                 LogScan.OfWorker.class,
                                 (worker, answer) -> merger.add(answer))
-                        .askPlatform(asked, worker -> forWorker(scan, worker)));
+                        .ask(asked, worker -> forWorker(scan, worker)));
     }
 
     private LogScan.ToWorker forWorker(final LogScan scan, final String worker) {
