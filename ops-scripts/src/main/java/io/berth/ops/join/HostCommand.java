@@ -20,6 +20,7 @@ import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ClustersFile;
 import io.berth.ops.cli.RunsCommands;
 import io.berth.ops.cli.WritingCommand;
+import io.berth.ops.install.EventStoreTools;
 import io.berth.ops.network.NetworkPaths;
 import io.berth.ops.network.PortTable;
 import io.berth.ops.output.Choices;
@@ -209,9 +210,12 @@ abstract class HostCommand extends WritingCommand implements RunsCommands {
         untested.forEach(output::warn);
         out.println("The network paths of this host work.");
         final AnyNode nodes = new AnyNode(ingress, handle::identity);
-        out.println(
-                await(() -> nodes.ask(JoinMessages.TRIAL, null, RESPONSE_MS, Fields::read))
-                        .text("result"));
+        final String trial =
+                ControlChannel.request(
+                        JoinMessages.TRIAL,
+                        JoinMessages.BALANCER_ONLY,
+                        EventStoreTools.INSTALLED.isEmpty());
+        out.println(await(() -> nodes.ask(trial, null, RESPONSE_MS, Fields::read)).text("result"));
         out.println(
                 "The cluster is ready."
                         + (!hasFrontEnd(cluster)

@@ -69,12 +69,16 @@ public final class JoinRoutes implements AutoCloseable {
                     new Fields()
                             .with(
                                     "result",
-                                    tasks.isPresent()
+                                    tasks.isPresent() && hasPlatform(request)
                                             ? tasks.get().runTrial(node)
                                             : "No function was called, because only the balancer is installed."));
         } finally {
             trialTurn.release();
         }
+    }
+
+    private static boolean hasPlatform(final ControlRequest host) {
+        return !Boolean.parseBoolean(host.parameter(JoinMessages.BALANCER_ONLY));
     }
 
     private void sendBackup(final ControlRequest request) throws IOException {
@@ -97,7 +101,7 @@ public final class JoinRoutes implements AutoCloseable {
         // The host would start an event store member that never finds the others.
         if (application.host().has(HostRole.NODE)
                 && EventStoreTasks.find().isEmpty()
-                && !Boolean.parseBoolean(request.parameter(JoinMessages.BALANCER_ONLY))) {
+                && hasPlatform(request)) {
             throw new ControlException(
                     ControlException.REFUSED,
                     "this cluster's nodes have only the balancer: install the package berth-balancer on this host, or berth on all of theirs");
