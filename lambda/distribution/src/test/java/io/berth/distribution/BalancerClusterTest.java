@@ -19,6 +19,23 @@ class BalancerClusterTest {
     private static final String DOMAIN = " --domain apps.example.com";
     private static final String INIT = SET_UP + "BERTH_FAILOVER_PROFILE=patient berth init";
 
+    private static final String CALL_OVER_AERON =
+            """
+            node -e 'require("http").createServer((request, response) => request.pipe(response)).listen(8003)' >/dev/null 2>&1 &
+            cat >Call.java <<'END'
+            public class Call {
+                public static void main(String[] args) {
+                    try (var client = io.berth.client.BerthClient.connect(args[0])) {
+                        System.out.println(client.invoke("echo", args[1].getBytes()).join().text());
+                    }
+                }
+            }
+            END
+            curl -sS --retry 20 --retry-connrefused http://10.0.0.4:8003/
+            berth servers attach echo 10.0.0.4:8003 --slots 1
+            java --add-opens java.base/jdk.internal.misc=ALL-UNNAMED -cp '/usr/share/berth/lib/*' Call.java 10.0.0.1:20110,10.0.0.2:20110,10.0.0.3:20110 'hello over Aeron'
+            """;
+
     @TempDir private Path directory;
 
     @Test
@@ -35,6 +52,9 @@ class BalancerClusterTest {
                     """);
             operator.await("berth servers list", "(?s)healthy.*healthy");
             operator.await(request(2), "Directory listing");
+
+            assertFinds(operator.run(1, "berth invoke files"), "files failed: Server.Status501");
+            assertFinds(operator.run(CALL_OVER_AERON), "(?m)^hello over Aeron$");
 
             final String leader = operator.run("berth cluster status --json");
             cluster.server(1 + Integer.parseInt(find(leader, "(?<=\"leader\" : )\\d")))

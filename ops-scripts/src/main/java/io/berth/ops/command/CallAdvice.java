@@ -16,8 +16,13 @@ public final class CallAdvice {
 
     /** Returns the error line for a call that did not return a result. */
     public static String failure(final InvokeTool.Answer answer, final String name) {
-        final String thrown =
+        final String inBody =
                 answer.reason() == EndReason.FUNCTION_ERROR ? thrown(answer.result()) : "";
+        // An attached server's body is its own, so only the error type has its status.
+        final String thrown =
+                inBody.isEmpty() && answer.reason() == EndReason.FUNCTION_ERROR
+                        ? answer.errorType()
+                        : inBody;
         return PlainText.printable(
                 "function "
                         + name
