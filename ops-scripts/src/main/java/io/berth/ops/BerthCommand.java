@@ -58,7 +58,7 @@ import picocli.CommandLine.ParseResult;
         addMethodSubcommands = false,
         versionProvider = BerthCommand.Version.class,
         description =
-                "Runs AWS Lambda functions on your own servers, behind a replicated load balancer.",
+                "Runs a replicated load balancer for your own servers and, with its Lambda platform, for AWS Lambda functions.",
         footer = "%nRun 'berth COMMAND --help' for a command's options and examples.")
 @Subcommands({
     ClusterCommand.class,

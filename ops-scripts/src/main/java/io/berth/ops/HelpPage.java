@@ -1,5 +1,6 @@
 package io.berth.ops;
 
+import io.berth.ops.command.Platform;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -218,7 +219,10 @@ final class HelpPage extends Help {
                         EXAMPLES.lines()
                                 .filter(line -> (line + " ").startsWith(name))
                                 .map(line -> "  " + line));
-        return own.isEmpty() && !examples.isEmpty() ? "\nExamples:\n" + examples : own;
+        final String all = own.isEmpty() && !examples.isEmpty() ? "\nExamples:\n" + examples : own;
+        return Platform.INSTALLED.exists()
+                ? all
+                : lines(all.lines().filter(line -> !UsageErrors.hasOptionOfPlatform(line)));
     }
 
     private static String lines(final Stream<String> lines) {

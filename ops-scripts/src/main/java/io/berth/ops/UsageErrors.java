@@ -117,6 +117,18 @@ final class UsageErrors {
                         parts -> Stream.of(parts[1].split(" ")).map(word -> parts[0] + " " + word));
     }
 
+    /** Returns whether a command line has an option that only the platform adds to its command. */
+    static boolean hasOptionOfPlatform(final String line) {
+        final String words = line.strip() + " ";
+        return ofPlatform()
+                .map(entry -> entry.split(" (?=--)"))
+                .anyMatch(
+                        parts ->
+                                parts.length == 2
+                                        && words.startsWith(parts[0] + " ")
+                                        && words.contains(" " + parts[1] + " "));
+    }
+
     /** Returns one line that names the mistake and, where possible, what was probably meant. */
     static String describe(final ParameterException failure) {
         return missingPlatform(failure).orElseGet(() -> mistake(failure));
@@ -137,7 +149,7 @@ final class UsageErrors {
                 && !command.getSubcommands().containsKey(word)) {
             return "'"
                     + word
-                    + "' needs lib/proof, which this installation lacks; install the package berth-tools, or run it from the archive";
+                    + "' needs lib/proof, which this installation lacks; install the packages berth and berth-tools, or the whole archive of berth";
         }
         return "unknown command '"
                 + PlainText.printable(word)

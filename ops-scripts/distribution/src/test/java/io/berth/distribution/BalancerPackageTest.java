@@ -71,8 +71,20 @@ class BalancerPackageTest {
                         .out();
 
         assertLacks(help, "  deploy ", "  events ");
+        assertLacks(
+                run("usr/bin/berth functions create --help")
+                        .exits(0)
+                        .has("greeter --handler")
+                        .out(),
+                "hello --code",
+                "report --image");
+        run("usr/bin/berth demo").exits(2).has("the packages berth and berth-tools");
         for (final String line :
-                List.of("berth deploy", "berth-service events", "berth-service tmp")) {
+                List.of(
+                        "berth deploy",
+                        "berth help deploy",
+                        "berth-service events",
+                        "berth-service tmp")) {
             run("usr/bin/" + line).failsInOneLine(2, "install the package 'berth'");
         }
     }

@@ -5,9 +5,9 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** {@code berth help}. */
 @Command(
@@ -29,9 +29,7 @@ public final class HelpCommand implements Runnable {
         for (final String name : names) {
             final CommandLine next = command.getSubcommands().get(name);
             if (next == null) {
-                throw new ParameterException(
-                        command,
-                        "no command '" + name + "' in " + command.getCommandSpec().qualifiedName());
+                throw new UnmatchedArgumentException(command, List.of(name));
             }
             command = next;
         }

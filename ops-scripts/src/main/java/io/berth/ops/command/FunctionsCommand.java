@@ -67,7 +67,7 @@ public final class FunctionsCommand {
             name = "create",
             description = {
                 "Creates a function, or replaces the settings of an existing one: omitted options return to their defaults. To change only some settings, use 'berth functions set'.",
-                "With --code or --image, the cluster stores the code and runs it in a separate process. With --handler JAR#CLASS, it stores the jar, and the class runs inside the worker.",
+                "With --handler JAR#CLASS, the class runs inside the worker. The Lambda platform stores that jar in the cluster, and adds --code and --image, whose code runs in a separate process.",
                 "Without any of these, an existing function keeps its code, and a new function is synthetic: it has no code, and occupies a sandbox for as many microseconds as its payload says.",
                 "A change of code, kind, memory, timeout, start-up time or labels creates a new revision, whose sandboxes replace the old ones."
             },
@@ -76,6 +76,7 @@ public final class FunctionsCommand {
                 "  berth functions create hello --code ./hello",
                 "  berth functions create shop/cart --code cart.zip --memory 512 --timeout 10s --env STAGE=prod",
                 "  berth functions create report --image registry.example.com/report:1",
+                "  berth functions create greeter --handler greeter.jar#com.example.Greeter",
                 "  berth functions create probe --synthetic"
             })
     static final class CreateCommand extends AdminCommand implements ChangesCluster {

@@ -83,7 +83,8 @@ class BerthCommandTest {
     void shouldHelpWithACommandWithinAnother() {
         assertEquals(BERTH.ok("cluster start --help"), BERTH.ok("help cluster start"));
         final String err = BERTH.run("help cluster begin").exits(2).err();
-        assertTrue(err.startsWith("berth: no command 'begin' in berth cluster"), err);
+        assertTrue(err.startsWith("berth: unknown command 'begin'"), err);
+        BERTH.run("help cluster start now").exits(2).has("'now'");
     }
 
     @Test
