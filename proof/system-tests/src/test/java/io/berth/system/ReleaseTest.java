@@ -49,9 +49,14 @@ class ReleaseTest {
                                     "maven/io/berth/client/0.6.0/client-0.6.0-" + kind + ".jar")),
                     kind);
         }
-        Program.of("tar -xf", release.resolve("berth-0.6.0.tar.gz")).in(directory).ok();
-        final Path berth = directory.resolve("berth-0.6.0/bin/berth");
-        assertHas(Program.of("", berth, "--version").ok().replace("0.6.0-SNAPSHOT", ""), "0.6.0");
+        for (final String archive : List.of("berth-0.6.0", "berth-balancer-0.6.0")) {
+            Program.of("tar -xf", release.resolve(archive + ".tar.gz")).in(directory).ok();
+            final String version =
+                    Program.of("", directory.resolve(archive + "/bin/berth"), "--version").ok();
+            assertHas(version.replace("0.6.0-SNAPSHOT", ""), "0.6.0");
+        }
+        // The page is in the balancer's manual, so it must do without the platform.
+        final Path berth = directory.resolve("berth-balancer-0.6.0/bin/berth");
 
         final Path project = Files.createDirectory(directory.resolve("project"));
         try (Guide guide = new Guide("docs/balancer/java-project.md", project)) {
