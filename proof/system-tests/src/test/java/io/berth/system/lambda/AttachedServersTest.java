@@ -25,7 +25,10 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,9 +41,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -185,37 +188,46 @@ class AttachedServersTest {
     @Test
     void shouldStreamAResponseAsItIsWrittenAndEndItWhenTheCallerLeaves() throws IOException {
         final CountDownLatch isRead = new CountDownLatch(1);
-        final CompletableFuture<Void> hasNoticed = new CompletableFuture<>();
-        final SlotServer server =
-                server().route(
-                                "/events",
-                                exchange -> {
-                                    try (exchange) {
-                                        exchange.sendResponseHeaders(200, 0);
-                                        for (int i = 0; ; i++) {
-                                            exchange.getResponseBody()
-                                                    .write(("data: " + i + "\n\n").getBytes(UTF_8));
-                                            exchange.getResponseBody().flush();
-                                            isRead.await();
-                                            LockSupport.parkNanos(10_000_000);
-                                        }
-                                    } catch (final IOException | InterruptedException closed) {
-                                        hasNoticed.complete(null);
-                                    }
-                                });
-        create("events", Duration.ofSeconds(100));
-        attach("events", server.url(), "", 1);
+        try (ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            final FutureTask<Void> server =
+                    new FutureTask<>(() -> streamUntilTold(listener, isRead));
+            new Thread(server).start();
+            create("events", Duration.ofSeconds(100));
+            attach("events", "127.0.0.1:" + listener.getLocalPort(), "", 1);
 
-        try (Socket socket = send(1, "events", "GET /events", "", "")) {
-            final BufferedReader lines =
-                    new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
-            assertTrue(lines.lines().anyMatch("data: 0"::equals));
-            isRead.countDown();
-            assertTrue(lines.lines().anyMatch("data: 3"::equals));
+            for (int caller = 0; caller < 2; caller++) {
+                try (Socket socket = send(caller, "events", "GET /events", "", "")) {
+                    final BufferedReader lines =
+                            new BufferedReader(
+                                    new InputStreamReader(socket.getInputStream(), UTF_8));
+                    assertTrue(lines.lines().anyMatch("data: 0"::equals));
+                    isRead.countDown();
+                    assertTrue(lines.lines().anyMatch("data: 3"::equals));
+                }
+            }
         }
+    }
 
-        cluster.await(LONG, () -> "the server to notice", hasNoticed::isDone);
-        assertEquals("200 " + server.port(), get(0, "events", ""));
+    /** Serves one endless stream at a time, until its input ends, as model servers do. */
+    private static Void streamUntilTold(final ServerSocket listener, final CountDownLatch isRead)
+            throws IOException, InterruptedException {
+        while (true) {
+            try (Socket socket = listener.accept()) {
+                // A health check sends nothing.
+                boolean isWanted = socket.getInputStream().read(new byte[4_096]) > 0;
+                socket.setSoTimeout(10);
+                for (int i = 0; isWanted; i++) {
+                    final String head = i == 0 ? "HTTP/1.0 200 OK\r\n\r\n" : "";
+                    socket.getOutputStream().write((head + "data: " + i + "\n\n").getBytes(UTF_8));
+                    isRead.await();
+                    try {
+                        isWanted = socket.getInputStream().read() >= 0;
+                    } catch (final SocketTimeoutException stillOpen) {
+                        isWanted = true;
+                    }
+                }
+            }
+        }
     }
 
     @Test

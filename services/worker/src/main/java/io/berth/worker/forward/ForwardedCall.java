@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class ForwardedCall implements ServerConnection.Listener {
     private static final byte[] NOTHING = {};
+    private static final String ABANDONED = "the request was abandoned";
 
     /** The time for a server to end a request once it knows that the connection is closed. */
     private static final long NOTICE_NS = 100_000_000L;
@@ -36,6 +37,10 @@ final class ForwardedCall implements ServerConnection.Listener {
     private boolean isPassed;
     private boolean isReused;
     private boolean isAbandoned;
+
+    /** Whether the server has been told that nobody reads its response. */
+    private boolean isHalfClosed;
+
     private Future<?> timer;
 
     /** The status of the response, or 0 until its head has arrived. */
@@ -158,10 +163,12 @@ final class ForwardedCall implements ServerConnection.Listener {
 
     @Override
     public void onPause() {
-        if (status != 0 && isAbandoned && !isShort) {
+        if (isHalfClosed) {
+            notePart();
+        } else if (status != 0 && isAbandoned) {
             timer.cancel(false);
             abandon();
-        } else if (status != 0 && !isShort && !isError() && !isAbandoned) {
+        } else if (status != 0 && !isShort && !isError()) {
             flush();
         }
     }
@@ -197,7 +204,10 @@ final class ForwardedCall implements ServerConnection.Listener {
     public void onEnd() {
         seat.server.onResponse(seat, status >= 500);
         final byte[] rest = length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
-        if (isError()) {
+        if (isAbandoned) {
+            // A part of the response was discarded, so the rest must not look complete.
+            fail("Server.ConnectionLost", ABANDONED, true);
+        } else if (isError()) {
             final String text = "the server returned status " + status;
             end(false, length == 0 ? text.getBytes(UTF_8) : rest, "Server.Status" + status, true);
         } else if (isPassed) {
@@ -214,6 +224,9 @@ final class ForwardedCall implements ServerConnection.Listener {
             isReused = false;
             connection = null;
             seat.connect(this::send, this::onUnreachable);
+        } else if (isHalfClosed) {
+            // The server has stopped as it was asked to, which is no error of its own.
+            fail("Server.ConnectionLost", ABANDONED, true);
         } else {
             seat.server.onResponse(seat, true);
             fail("Server.ConnectionLost", reason, false);
@@ -228,20 +241,33 @@ final class ForwardedCall implements ServerConnection.Listener {
         if (connection == null) {
             return;
         }
-        long holdNs = seat.server.timings.abandonedNs();
-        if (status != 0) {
-            // A stream may be endless. Its server learns of the close with its second write.
-            notePart();
-            seat.disconnect();
-            connection = null;
-            holdNs = Math.min(seat.spec.timeoutNs(), 2 * longestGapNs) + NOTICE_NS;
+        final long limitNs = seat.server.timings.abandonedNs();
+        if (status == 0) {
+            timer = seat.loop.schedule(this::giveUp, limitNs, TimeUnit.NANOSECONDS);
+        } else {
+            // After a full close, nothing would tell when the server has ended the request.
+            isHalfClosed = true;
+            connection.shutDownOutput();
+            timer =
+                    seat.loop.schedule(
+                            this::cutOff,
+                            Math.min(limitNs, seat.spec.timeoutNs()),
+                            TimeUnit.NANOSECONDS);
         }
+    }
+
+    /** A stream may be endless, and its server may learn of a close only with its second write. */
+    private void cutOff() {
+        notePart();
+        seat.disconnect();
+        connection = null;
+        final long holdNs = Math.min(seat.spec.timeoutNs(), 2 * longestGapNs) + NOTICE_NS;
         timer = seat.loop.schedule(this::giveUp, holdNs, TimeUnit.NANOSECONDS);
     }
 
     private void giveUp() {
         seat.disconnect();
-        fail("Server.ConnectionLost", "the request was abandoned", false);
+        fail("Server.ConnectionLost", ABANDONED, false);
     }
 
     private void fail(final String type, final String reason, final boolean isHealthy) {

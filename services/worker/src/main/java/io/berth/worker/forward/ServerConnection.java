@@ -7,6 +7,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpMessage;
@@ -80,6 +81,14 @@ final class ServerConnection extends ChannelInboundHandlerAdapter {
     /** Stops or resumes reading, so that a slow reader holds the server back. */
     void setReading(final boolean isReading) {
         channel.config().setAutoRead(isReading);
+    }
+
+    /** Tells the server that its caller has left, and reads on until it ends or closes. */
+    void shutDownOutput() {
+        isReusable = false;
+        setReading(true);
+        // This bypasses TLS, because version 1.2 would close both directions.
+        ((DuplexChannel) channel).shutdownOutput();
     }
 
     /** Closes the connection, and tells the listener nothing. */

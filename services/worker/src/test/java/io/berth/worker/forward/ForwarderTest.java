@@ -23,6 +23,7 @@ import java.security.KeyStore;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -344,6 +345,75 @@ class ForwarderTest {
         call.interrupt();
 
         assertEquals("the server failed: the request was abandoned", call.error());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Transfer-Encoding: chunked||1|a|, 0||",
+        "Transfer-Encoding: chunked||1|a|, ''",
+        "Content-Length: 2||a, b",
+        "Connection: close||a, ''"
+    })
+    void shouldKeepTheSlotOfAnAbandonedResponseUntilItsServerEndsOrCloses(
+            final String start, final String rest) {
+        final Semaphore mayEnd = new Semaphore(0);
+        final AtomicInteger told = new AtomicInteger();
+        final Box seat = seat(CALM, "").started();
+        final Box other = seat("http://127.0.0.1", "").started();
+        server.script =
+                (request, socket) -> {
+                    if (request.endsWith("quick")) {
+                        write(socket, OK);
+                        return;
+                    }
+                    write(socket, "HTTP/1.1 200 OK|" + start);
+                    told.addAndGet(socket.getInputStream().read() < 0 ? 1 : 0);
+                    mayEnd.acquire();
+                    write(socket, rest);
+                };
+
+        for (int round = 1; round <= 3; round++) {
+            final int calls = round;
+            final int before = server.requests.size();
+            final Call call = seat.send("slow");
+            driver.await(() -> server.requests.size() > before);
+            call.interrupt();
+            driver.await(() -> told.get() == calls);
+            // Both seats share an event loop, so this call ends after any guess of the first.
+            assertEquals("ok", other.send("quick").text());
+
+            assertFalse(call.isOver);
+            mayEnd.release();
+            assertEquals("the server failed: the request was abandoned", call.error());
+            driver.await(() -> call.isOver);
+        }
+        assertEquals(List.of(), seat.errorReports);
+    }
+
+    @Test
+    void shouldCutOffAnEndlessStreamWhoseServerIgnoresThatItsCallerHasLeft() {
+        final CompletableFuture<Void> hasNoticed = new CompletableFuture<>();
+        server.script =
+                (request, socket) -> {
+                    try {
+                        write(socket, "HTTP/1.0 200 OK||");
+                        while (true) {
+                            write(socket, "data: x||");
+                        }
+                    } finally {
+                        hasNoticed.complete(null);
+                    }
+                };
+        final Call call =
+                seat(new Forwarder.Timings(LONG_NS, LONG_NS, LONG_NS, SHORT_NS), "")
+                        .started()
+                        .send("1");
+        driver.await(() -> call.result.size() > 0);
+
+        call.interrupt();
+
+        assertEquals("the server failed: the request was abandoned", call.error());
+        driver.await(hasNoticed::isDone);
     }
 
     @Test
