@@ -89,10 +89,10 @@ final class ServerSeat implements ActiveSandbox {
         check.start();
     }
 
-    void onChecked(final String failure) {
+    void onChecked(final String failure, final boolean hasResponded) {
         check = null;
         idleSinceNs = System.nanoTime();
-        server.onChecked(failure);
+        server.onChecked(failure, hasResponded);
         if (call != null) {
             startCall();
         } else if (state == State.LAST) {
@@ -276,7 +276,7 @@ final class ServerSeat implements ActiveSandbox {
                 connection.send(seat.server.requests.healthCheck(), this);
             } else {
                 seat.disconnect();
-                end(null);
+                end(null, true);
             }
         }
 
@@ -287,7 +287,7 @@ final class ServerSeat implements ActiveSandbox {
 
         @Override
         public void onEnd() {
-            end(status < 400 ? null : "its health check returned status " + status);
+            end(status < 400 ? null : "its health check returned status " + status, true);
         }
 
         @Override
@@ -302,12 +302,12 @@ final class ServerSeat implements ActiveSandbox {
 
         private void fail(final String reason) {
             seat.disconnect();
-            end(reason);
+            end(reason, false);
         }
 
-        private void end(final String failure) {
+        private void end(final String failure, final boolean hasResponded) {
             cancel();
-            seat.onChecked(failure);
+            seat.onChecked(failure, hasResponded);
         }
 
         void cancel() {

@@ -19,6 +19,12 @@ final class Upstream {
     /** Outlasts the longest rest, so that one further error is enough for the next. */
     private static final long ERRORS_KEPT_NS = TimeUnit.MINUTES.toNanos(3);
 
+    /** The checks in a row whose status fails a healthy server. */
+    private static final int FALL = 3;
+
+    /** While responses are good, checks take at most one part in this many of a slot's time. */
+    private static final int CHECK_SHARE = 20;
+
     final Forwarder.Timings timings;
     final ServerDialer dialer;
     final RequestWriter requests;
@@ -31,6 +37,9 @@ final class Upstream {
     private boolean isHealthy;
     private boolean isChecking;
     private long checkDueNs;
+    private long checkBeganNs;
+    private long checkEndedNs;
+    private int badChecks;
     private long usedNs;
     private String toldReason = "";
     private long toldNs;
@@ -100,6 +109,11 @@ final class Upstream {
         } else if (errors.onError(System.nanoTime())) {
             seat.notices.serverErrs(seat.spec.id(), errors.hasRespondedWell());
         }
+        if (hasHealthPath() && !isChecking) {
+            final long pauseNs =
+                    isError || badChecks > 0 ? 0 : CHECK_SHARE * (checkEndedNs - checkBeganNs);
+            checkDueNs = checkEndedNs + Math.max(timings.checkIntervalNs(), pauseNs);
+        }
     }
 
     /** Lets a seat that has just finished a call run the check, because all may always be busy. */
@@ -116,20 +130,29 @@ final class Upstream {
 
     private void check(final ServerSeat seat) {
         isChecking = true;
+        checkBeganNs = System.nanoTime();
         seat.check();
     }
 
     /** A check whose seat has stopped says nothing, so another seat repeats it. */
     void onCheckAbandoned() {
         isChecking = false;
+        checkBeganNs = checkEndedNs;
     }
 
-    /** {@code failure} says why the check has failed, or is null if it has passed. */
-    void onChecked(final String failure) {
+    /**
+     * @param failure says why the check has failed, or is null if it has passed.
+     * @param hasResponded whether the server has ended the check. If not, it may still work on it.
+     */
+    void onChecked(final String failure, final boolean hasResponded) {
         isChecking = false;
-        checkDueNs = System.nanoTime() + timings.checkIntervalNs();
+        checkEndedNs = System.nanoTime();
+        checkDueNs = checkEndedNs + timings.checkIntervalNs();
+        badChecks = failure == null ? 0 : Math.min(FALL, badChecks + 1);
         if (failure != null) {
-            fail(failure);
+            if (!isHealthy || !hasResponded || badChecks == FALL) {
+                fail(failure);
+            }
         } else if (!isHealthy) {
             isHealthy = true;
             toldReason = "";

@@ -22,9 +22,11 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.List;
 import java.util.Properties;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -248,6 +250,45 @@ class ForwarderTest {
 
         assertTrue(problem.endsWith("its health check returned status 503"), problem);
         seat("http://127.0.0.1", "/health").started();
+    }
+
+    @Test
+    void shouldFailAHealthyServerOnlyAfterThreeBadChecksInARow() {
+        final Queue<String> statuses =
+                new ConcurrentLinkedQueue<>(
+                        List.of("200 503 503 200 503 200 503 503 503".split(" ")));
+        server.script = (request, socket) -> write(socket, OK.replace("200", statuses.remove()));
+
+        seat(CHECKING, "/health").started().awaitStopped();
+
+        assertEquals(9, server.requests.size());
+    }
+
+    @Test
+    void shouldPutOffASlowCheckWhileResponsesAreGood() {
+        final AtomicInteger checks = new AtomicInteger();
+        server.script =
+                (request, socket) -> {
+                    if (request.startsWith("GET /health")) {
+                        checks.incrementAndGet();
+                        // The check's duration is this test's input.
+                        TimeUnit.SECONDS.sleep(1);
+                    }
+                    write(socket, request.endsWith("bad") ? OK.replace("200", "500") : OK);
+                };
+        final Box seat = seat(CHECKING, "/health").started();
+        seat.send("1").text();
+        final int before = checks.get();
+
+        // A server with a quick check shows that several intervals have passed.
+        seat("http://127.0.0.1", "/quick").started();
+        while (server.requests.stream().filter(one -> one.startsWith("GET /quick")).count() < 5) {
+            assertEquals("ok", seat.send("1").text());
+        }
+
+        assertEquals(before, checks.get());
+        seat.send("bad").error();
+        driver.await(() -> checks.get() > before);
     }
 
     @Test
