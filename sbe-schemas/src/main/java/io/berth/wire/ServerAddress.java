@@ -82,7 +82,9 @@ public record ServerAddress(String url, String check, boolean sendsName) {
     }
 
     private static String normalized(final String written) {
-        final URI uri = parse(written.contains("://") ? written : "http://" + written);
+        final String whole = written.contains("://") ? written : "http://" + written;
+        // Containers have names with underscores, in which a URI finds no host.
+        final URI uri = parse(whole.replace('_', 'a'));
         final String scheme =
                 uri == null || uri.getScheme() == null
                         ? ""
@@ -100,14 +102,17 @@ public record ServerAddress(String url, String check, boolean sendsName) {
             throw new IllegalArgumentException(
                     "a server's URL takes no user, password, query or fragment");
         }
+        final URI exact = URI.create(URI.create(whole).toASCIIString());
         final int usualPort = scheme.equals("https") ? 443 : 80;
         final String url =
                 scheme
                         + "://"
-                        + uri.getHost().toLowerCase(Locale.ROOT)
+                        + exact.getRawAuthority()
+                                .substring(0, uri.getHost().length())
+                                .toLowerCase(Locale.ROOT)
                         + ':'
                         + (uri.getPort() < 0 ? usualPort : uri.getPort())
-                        + URI.create(uri.toASCIIString()).getRawPath().replaceFirst("/+$", "");
+                        + exact.getRawPath().replaceFirst("/+$", "");
         if (url.length() > ServerLimits.ADDRESS_BYTES) {
             throw new IllegalArgumentException(
                     "a server's URL has at most " + ServerLimits.ADDRESS_BYTES + " characters");
@@ -125,5 +130,15 @@ public record ServerAddress(String url, String check, boolean sendsName) {
 
     public URI uri() {
         return URI.create(url);
+    }
+
+    /** Returns the host, without the brackets of an IPv6 address. */
+    public String host() {
+        return uri().getRawAuthority().replaceAll("[\\[\\]]|:\\d+$", "");
+    }
+
+    public int port() {
+        final String authority = uri().getRawAuthority();
+        return Integer.parseInt(authority.substring(authority.lastIndexOf(':') + 1));
     }
 }

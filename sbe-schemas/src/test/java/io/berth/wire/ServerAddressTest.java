@@ -15,6 +15,7 @@ class ServerAddressTest {
         "' HTTP://Model.Example/ ', http://model.example:80",
         "10.0.0.5:8000, http://10.0.0.5:8000",
         "https://model, https://model:443",
+        "Shop_Web_1:8000/a_b/, http://shop_web_1:8000/a_b",
         "http://[::1]:8000/v1//, http://[::1]:8000/v1",
         "model:1/bücher, http://model:1/b%C3%BCcher",
     })
@@ -58,6 +59,7 @@ class ServerAddressTest {
         "ftp://model, '', must look like",
         "model:0, '', must look like",
         "model:65536, '', must look like",
+        "a_b:8_0, '', must look like",
         "a b, '', must look like",
         "http://user:secret@model, '', takes no user",
         "model/?a=b, '', takes no user",
@@ -70,5 +72,12 @@ class ServerAddressTest {
                         .getMessage();
 
         assertTrue(message.contains(reason), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop_web_1/a:1, shop_web_1, 80", "https://[::1], ::1, 443"})
+    void shouldKnowItsHostAndPort(final String url, final String host, final int port) {
+        assertEquals(host, new ServerAddress(url, "").host());
+        assertEquals(port, new ServerAddress(url, "").port());
     }
 }

@@ -7,6 +7,7 @@ import io.berth.worker.sandbox.NoticeQueue;
 import io.berth.worker.sandbox.RunLog;
 import io.berth.worker.sandbox.SandboxSpec;
 import io.netty.channel.EventLoop;
+import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +17,7 @@ public final class Forwarder implements ActiveSandbox.Starter, AutoCloseable {
     private record Key(long functionId, ServerAddress address) {}
 
     private final Timings timings;
+    private final ServerDialer.Names names;
     private final boolean ownsLoop;
     private EventLoop loop;
 
@@ -43,11 +45,12 @@ public final class Forwarder implements ActiveSandbox.Starter, AutoCloseable {
 
     /** {@code sharedLoop} is the event loop to use, or null to start one with the first seat. */
     public Forwarder(final EventLoop sharedLoop) {
-        this(sharedLoop, Timings.DEFAULTS);
+        this(sharedLoop, Timings.DEFAULTS, InetAddress::getAllByName);
     }
 
-    Forwarder(final EventLoop sharedLoop, final Timings timings) {
+    Forwarder(final EventLoop sharedLoop, final Timings timings, final ServerDialer.Names names) {
         this.timings = timings;
+        this.names = names;
         loop = sharedLoop;
         ownsLoop = sharedLoop == null;
     }
@@ -65,7 +68,7 @@ public final class Forwarder implements ActiveSandbox.Starter, AutoCloseable {
     }
 
     private Upstream open(final Key key) {
-        return new Upstream(key.address, loop, timings, () -> servers.remove(key));
+        return new Upstream(key.address, loop, timings, names, () -> servers.remove(key));
     }
 
     @Override

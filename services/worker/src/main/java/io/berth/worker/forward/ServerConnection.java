@@ -18,6 +18,7 @@ import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
+import java.net.InetAddress;
 import java.util.List;
 
 /** A connection to a server, which carries one request at a time. Runs on the event loop. */
@@ -38,12 +39,18 @@ final class ServerConnection extends ChannelInboundHandlerAdapter {
         void onBroken(String reason);
     }
 
+    final InetAddress address;
+
     private Channel channel;
     private boolean hasTls;
     private Listener listener;
     private boolean isHeadRequest;
     private boolean isInformational;
     private boolean isReusable = true;
+
+    ServerConnection(final InetAddress address) {
+        this.address = address;
+    }
 
     void addTo(final Channel ofServer, final boolean isEncrypted) {
         channel = ofServer;

@@ -1,6 +1,7 @@
 package io.berth.worker.forward;
 
 import io.berth.concurrent.BackgroundThread;
+import io.berth.wire.ServerAddress;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -14,12 +15,12 @@ import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,8 +35,8 @@ final class ServerDialer {
     private static final Executor RESOLVER =
             Executors.newCachedThreadPool(BackgroundThread.daemons("berth-resolver"));
 
-    /** How long resolved addresses are used. The JVM has its own cache besides. */
-    private static final long RESOLVED_NS = TimeUnit.SECONDS.toNanos(10);
+    /** For how many check intervals resolved addresses are used. The JVM has a cache besides. */
+    private static final int RESOLVED_INTERVALS = 5;
 
     private static final Pattern SYSTEM_CALL = Pattern.compile("^\\w+\\(\\.\\.\\) failed[^:]*: ");
 
@@ -44,30 +45,75 @@ final class ServerDialer {
     private final int port;
     private final boolean hasTls;
     private final long timeoutNs;
+    private final boolean isName;
+    private final long keptNs;
+    private final Names names;
     private volatile SslContext tls;
 
     /** The addresses of the name, beginning with the last one that accepted a connection. */
     private List<InetAddress> addresses = List.of();
 
     private long resolvedNs;
+    private boolean isRefreshing;
 
-    ServerDialer(final URI uri, final EventLoop loop, final long timeoutNs) {
+    /** Looks up a host's addresses, and may block. */
+    interface Names {
+        InetAddress[] resolve(String host) throws UnknownHostException;
+    }
+
+    ServerDialer(
+            final ServerAddress address,
+            final EventLoop loop,
+            final Forwarder.Timings timings,
+            final Names names) {
         this.loop = loop;
-        this.timeoutNs = timeoutNs;
-        host = uri.getHost().replaceAll("[\\[\\]]", "");
-        port = uri.getPort();
-        hasTls = uri.getScheme().equals("https");
+        this.names = names;
+        timeoutNs = timings.checkTimeoutNs();
+        keptNs = RESOLVED_INTERVALS * timings.checkIntervalNs();
+        host = address.host();
+        port = address.port();
+        isName = NetUtil.createByteArrayFromIpAddressString(host) == null;
+        hasTls = address.uri().getScheme().equals("https");
     }
 
     /** Connects, and completes any TLS handshake. Nothing has been sent if the future fails. */
     Future<ServerConnection> open() {
         final Promise<ServerConnection> opened = loop.newPromise();
-        if (!addresses.isEmpty() && System.nanoTime() - resolvedNs < RESOLVED_NS) {
-            connect(addresses, 0, opened);
-        } else {
+        if (addresses.isEmpty()) {
             RESOLVER.execute(() -> resolve(opened));
+        } else {
+            connect(addresses, 0, opened);
         }
         return opened;
+    }
+
+    /** Looks the name up again when that is due. The known addresses serve until one succeeds. */
+    void refresh(final long nowNs) {
+        if (!isName || addresses.isEmpty() || isRefreshing || nowNs - resolvedNs < keptNs) {
+            return;
+        }
+        isRefreshing = true;
+        RESOLVER.execute(
+                () -> {
+                    try {
+                        final List<InetAddress> found = List.of(names.resolve(host));
+                        loop.execute(() -> onRefreshed(found));
+                    } catch (final UnknownHostException unresolved) {
+                        loop.execute(() -> onRefreshed(addresses));
+                    }
+                });
+    }
+
+    private void onRefreshed(final List<InetAddress> found) {
+        isRefreshing = false;
+        resolvedNs = System.nanoTime();
+        final int current = addresses.isEmpty() ? -1 : found.indexOf(addresses.get(0));
+        addresses = startingAt(found, Math.max(0, current));
+    }
+
+    /** Returns whether the name no longer has the address to which a connection leads. */
+    boolean hasMovedFrom(final ServerConnection connection) {
+        return !addresses.isEmpty() && !addresses.contains(connection.address);
     }
 
     private void resolve(final Promise<ServerConnection> opened) {
@@ -78,16 +124,11 @@ final class ServerDialer {
                                 .endpointIdentificationAlgorithm("HTTPS")
                                 .build();
             }
-            final List<InetAddress> found = List.of(InetAddress.getAllByName(host));
+            final List<InetAddress> found = List.of(names.resolve(host));
             loop.execute(
                     () -> {
                         resolvedNs = System.nanoTime();
-                        connect(
-                                found.containsAll(addresses) && addresses.size() == found.size()
-                                        ? addresses
-                                        : found,
-                                0,
-                                opened);
+                        connect(found, 0, opened);
                     });
         } catch (final IOException failure) {
             opened.tryFailure(failure);
@@ -111,7 +152,7 @@ final class ServerDialer {
     /** Tries each address, because a name such as localhost has some on which nobody listens. */
     private void connect(
             final List<InetAddress> all, final int index, final Promise<ServerConnection> opened) {
-        final ServerConnection connection = new ServerConnection();
+        final ServerConnection connection = new ServerConnection(all.get(index));
         final ChannelFuture connected =
                 new Bootstrap()
                         .group(loop)

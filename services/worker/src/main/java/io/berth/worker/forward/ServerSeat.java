@@ -162,6 +162,7 @@ final class ServerSeat implements ActiveSandbox {
     ServerConnection reusable() {
         if (connection != null
                 && (!connection.isOpen()
+                        || server.dialer.hasMovedFrom(connection)
                         || System.nanoTime() - idleSinceNs >= server.timings.idleNs())) {
             disconnect();
         }

@@ -49,11 +49,12 @@ final class Upstream {
             final ServerAddress address,
             final EventLoop loop,
             final Forwarder.Timings timings,
+            final ServerDialer.Names names,
             final Runnable onUnused) {
         this.address = address;
         this.timings = timings;
         this.onUnused = onUnused;
-        dialer = new ServerDialer(address.uri(), loop, timings.checkTimeoutNs());
+        dialer = new ServerDialer(address, loop, timings, names);
         requests = new RequestWriter(address);
         final long tickNs = Math.min(timings.idleNs(), timings.checkIntervalNs()) / 2;
         timer = loop.scheduleWithFixedDelay(this::tick, tickNs, tickNs, TimeUnit.NANOSECONDS);
@@ -90,6 +91,7 @@ final class Upstream {
             timer.cancel(false);
             onUnused.run();
         }
+        dialer.refresh(nowNs);
         for (int i = seats.size() - 1; i >= 0; i--) {
             seats.get(i).closeIfIdle(nowNs);
         }

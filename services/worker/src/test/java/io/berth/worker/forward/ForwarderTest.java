@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.List;
@@ -30,6 +31,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AutoClose;
@@ -61,7 +63,7 @@ class ForwarderTest {
     }
 
     private Box seat(final Forwarder.Timings timings, final String check) {
-        forwarder = new Forwarder(null, timings);
+        forwarder = new Forwarder(null, timings, InetAddress::getAllByName);
         driver.host.forwardBy(forwarder);
         return seat("http://127.0.0.1", check);
     }
@@ -203,6 +205,38 @@ class ForwarderTest {
         // Whether the write fails before the response is read is a race.
         for (int i = 0; i < 20; i++) {
             assertEquals("413|Content-Length: 3||big", resultOf(seat.send(upload)));
+        }
+    }
+
+    @Test
+    void shouldFollowANameThatMovesAndOutlastOneThatDoesNotResolve() throws IOException {
+        final AtomicReference<String> address = new AtomicReference<>("127.0.0.1");
+        final AtomicInteger failures = new AtomicInteger();
+        final ServerDialer.Names names =
+                host -> {
+                    final String now = address.get();
+                    if (now.isEmpty() || !host.equals("shop_web_1")) {
+                        failures.incrementAndGet();
+                        throw new UnknownHostException(host);
+                    }
+                    return InetAddress.getAllByName(now);
+                };
+        forwarder = new Forwarder(null, CHECKING, names);
+        driver.host.forwardBy(forwarder);
+        try (ScriptedServer moved =
+                new ScriptedServer(
+                        new ServerSocket(server.port(), 0, InetAddress.getByName("127.0.0.2")))) {
+            moved.script = (request, socket) -> write(socket, OK.replace("ok", "no"));
+            final Box seat = seat("http://shop_web_1", "/health").started();
+            assertEquals("ok", seat.send("1").text());
+
+            address.set("");
+            driver.await(() -> failures.get() > 1);
+            assertEquals("ok", seat.send("1").text());
+
+            address.set("127.0.0.2");
+            driver.await(() -> !moved.requests.isEmpty());
+            assertEquals("no", seat.send("1").text());
         }
     }
 
@@ -467,7 +501,7 @@ class ForwarderTest {
                         contextFor(keys)
                                 .getServerSocketFactory()
                                 .createServerSocket(0, 0, InetAddress.getLoopbackAddress()));
-        forwarder = new Forwarder(null, CALM);
+        forwarder = new Forwarder(null, CALM, InetAddress::getAllByName);
         driver.host.forwardBy(forwarder);
 
         assertTrue(
