@@ -107,6 +107,25 @@ class AttachedServersTest {
     }
 
     @Test
+    void shouldPassAnEmptyQueryAndAnyStatusButNoFragment() {
+        final SlotServer server =
+                server().route(
+                                "/odd",
+                                exchange ->
+                                        respond(
+                                                exchange,
+                                                799,
+                                                exchange.getRequestURI().toString()));
+        create("odd", LONG);
+        attach("odd", server.url(), "", 1);
+
+        final String response = exchange(0, "odd", "GET /odd?", "", "");
+
+        assertTrue(response.startsWith("HTTP/1.1 799") && response.endsWith("/odd?"), response);
+        assertTrue(exchange(0, "odd", "GET /odd#/../a", "", "").startsWith("HTTP/1.1 400"));
+    }
+
+    @Test
     void shouldNameTheServerInTheHostHeaderIfAskedTo() {
         final SlotServer server = server().route("/echo", AttachedServersTest::echo);
         create("named", LONG);

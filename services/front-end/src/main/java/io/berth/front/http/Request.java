@@ -121,6 +121,11 @@ public final class Request {
         return uri.rawPath();
     }
 
+    /** Returns all of the target that follows the path, as sent. */
+    public String afterPath() {
+        return uri.uri().substring(rawPath().length());
+    }
+
     /** Returns the query string as sent, without the question mark. */
     public String rawQuery() {
         return uri.rawQuery();

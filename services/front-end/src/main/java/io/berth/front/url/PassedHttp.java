@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.front.http.Chunks;
+import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.transport.HttpHeads;
@@ -46,16 +47,19 @@ public final class PassedHttp {
 
     /** Returns the payload of the call for a request. */
     public static byte[] payloadOf(final Request request, final EventContext context) {
+        final String query = request.afterPath();
+        if (query.startsWith("#")) {
+            // A server might take it for a part of the path, which the route was not chosen by.
+            throw LambdaError.invalidParameter("A request's path must not contain '#'.");
+        }
         final StringBuilder head =
                 HttpHeads.begin()
                         .append((char) PassThrough.MARK)
                         .append(request.method())
                         .append(' ')
-                        .append(context.path());
-        if (!request.rawQuery().isEmpty()) {
-            head.append('?').append(request.rawQuery());
-        }
-        head.append(CRLF);
+                        .append(context.path())
+                        .append(query)
+                        .append(CRLF);
         final boolean namesHeaders = request.headers().contains(HttpHeaderNames.CONNECTION);
         final Iterator<Map.Entry<CharSequence, CharSequence>> all =
                 request.headers().iteratorCharSequence();
@@ -124,9 +128,9 @@ public final class PassedHttp {
         final String head = new String(bytes, 0, end - CRLF.length(), ISO_8859_1);
         int lineEnd = head.indexOf(CRLF);
         final int status = Integer.parseInt(head, 0, lineEnd, 10);
-        if (status < 200 || status > 599) {
+        if (status < 200 || status > 999) {
             throw new IllegalArgumentException(
-                    "the status must be from 200 to 599, but is " + status);
+                    "the status must be from 200 to 999, but is " + status);
         }
         final byte[] body = Arrays.copyOfRange(bytes, end, bytes.length);
         final Response response =

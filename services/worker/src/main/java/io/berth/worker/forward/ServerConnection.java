@@ -59,7 +59,10 @@ final class ServerConnection extends ChannelInboundHandlerAdapter {
         final HttpDecoderConfig limits =
                 new HttpDecoderConfig()
                         .setMaxHeaderSize(PassThrough.MAX_HEAD / 2)
-                        .setMaxChunkSize(64 << 10);
+                        .setMaxChunkSize(64 << 10)
+                        // The response is written anew, so no caller sees these irregularities.
+                        .setStrictLineParsing(false)
+                        .setAllowDuplicateContentLengths(true);
         channel.pipeline()
                 .addLast(
                         new HttpResponseDecoder(limits) {

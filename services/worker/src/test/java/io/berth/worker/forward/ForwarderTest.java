@@ -87,6 +87,7 @@ class ForwarderTest {
                 "GET;HTTP/1.1 200 OK|Keep-Alive: timeout=5|Content-Length: 1||a;200|Content-Length: 1||a",
                 "GET;HTTP/1.1 500 No|Transfer-Encoding: chunked||1|a|1|b|0|X: y||;500||ab",
                 "GET;HTTP/1.1 200 OK|Connection: keep-alive, x-hop|X-Hop: 1|Content-Length: 1||a;200|Content-Length: 1||a",
+                "GET;HTTP/1.1 200 OK|Content-Length: 1|Content-Length: 1||a;200|content-length: 1||a",
                 "GET;HTTP/1.0 200 OK|A: b||until the end;200|A: b||until the end",
                 "PUT;HTTP/1.1 100 Continue||HTTP/1.1 103 Hints|Link: x||HTTP/1.1 204 None||;204||",
                 "HEAD;HTTP/1.1 200 OK|Content-Length: 999999||;200|Content-Length: 999999||",
@@ -113,6 +114,7 @@ class ForwarderTest {
                 "SSH-2.0-OpenSSH||",
                 "HTTP/1.1 200 OK|Content-Le",
                 "HTTP/1.1 200 OK|Content-Length: 9||cut",
+                "HTTP/1.1 200 OK|Content-Length: 1|Content-Length: 2||ab",
                 "HTTP/1.1 200 OK|Transfer-Encoding: chunked||3|cut|",
                 "HTTP/1.1 101 Switching Protocols|Upgrade: websocket||",
             })
@@ -129,6 +131,15 @@ class ForwarderTest {
         assertTrue(call.error().startsWith("the server failed: "), call.error());
         assertEquals("Server.ConnectionLost", call.attributes.errorType());
         assertEquals(1, server.requests.stream().filter(one -> one.startsWith("POST")).count());
+    }
+
+    @Test
+    void shouldAcceptLinesThatEndWithoutACarriageReturn() {
+        server.script =
+                (request, socket) -> write(socket, "HTTP/1.1 200 OK\nA: b|Content-Length: 2\n\nok");
+
+        assertEquals(
+                "200|A: b|Content-Length: 2||ok", resultOf(pass(seat(CALM, "").started(), "GET")));
     }
 
     @Test
