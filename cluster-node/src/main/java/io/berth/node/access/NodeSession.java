@@ -2,29 +2,47 @@ package io.berth.node.access;
 
 import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.client.ClusterException;
 import io.aeron.security.CredentialsSupplier;
 import io.aeron.security.NullCredentialsSupplier;
 import io.berth.cluster.Principal;
+import io.berth.concurrent.Await;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.MemberList;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.transport.DriverSetup;
 import io.berth.wire.Identity;
 import io.berth.wire.SessionCredentials;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
 
 /**
  * Opens a client session from a node to its own cluster. The node proves its membership by
  * receiving the challenge on its archive port, so a replacement host needs no prior enrolment.
  */
 public final class NodeSession {
+    private static final Duration LIMIT = Duration.ofSeconds(3);
+    private static final Duration POLL = Duration.ofMillis(1);
+
     private NodeSession() {}
 
     /** Connects within a few seconds or throws. A null identity connects without a key. */
     public static AeronCluster connect(
+            final NodeConfiguration configuration, final Identity identity) {
+        final AeronCluster session = open(configuration, identity);
+        // The leader refuses the messages of a session that has announced no version.
+        final DirectBuffer version = SessionCredentials.peerVersion();
+        if (!Await.until(LIMIT, POLL, () -> session.offer(version, 0, version.capacity()) > 0)) {
+            session.close();
+            throw new ClusterException("the leader takes no messages");
+        }
+        return session;
+    }
+
+    private static AeronCluster open(
             final NodeConfiguration configuration, final Identity identity) {
         final MemberEndpoints self = configuration.self();
         return AeronCluster.connect(
@@ -49,7 +67,7 @@ public final class NodeSession {
                                 identity == null
                                         ? new NullCredentialsSupplier()
                                         : new Signer(identity))
-                        .messageTimeoutNs(TimeUnit.SECONDS.toNanos(3))
+                        .messageTimeoutNs(LIMIT.toNanos())
                         .errorHandler(error -> {}));
     }
 

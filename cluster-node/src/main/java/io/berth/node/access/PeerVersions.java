@@ -3,11 +3,8 @@ package io.berth.node.access;
 import io.aeron.Image;
 import io.berth.cluster.OldPeers;
 import io.berth.placement.state.FeatureLevel;
-import io.berth.schemas.protocol.ChangeKeysDecoder;
-import io.berth.schemas.protocol.InitialiseCellDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.PeerVersionDecoder;
-import io.berth.schemas.protocol.SetOutageDecoder;
 import io.berth.wire.Downgrade;
 import io.berth.wire.StructureCheck;
 import org.agrona.DirectBuffer;
@@ -76,15 +73,8 @@ final class PeerVersions {
             }
         } else if (doubt != null && !doubt.isOld && written >= FeatureLevel.OLDEST_SERVED) {
             doubts.remove(sessionId);
-        } else if (doubt != null && (doubt.isOld || !isOfNode(header.templateId()))) {
+        } else if (doubt != null) {
             Downgrade.setVersion(message, OldPeers.REFUSED_VERSION);
         }
-    }
-
-    /** A node announces no version in a session with its own cluster. */
-    private static boolean isOfNode(final int templateId) {
-        return templateId == InitialiseCellDecoder.TEMPLATE_ID
-                || templateId == SetOutageDecoder.TEMPLATE_ID
-                || templateId == ChangeKeysDecoder.TEMPLATE_ID;
     }
 }
