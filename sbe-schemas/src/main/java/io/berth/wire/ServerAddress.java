@@ -103,6 +103,12 @@ public record ServerAddress(String url, String check, boolean sendsName) {
                     "a server's URL takes no user, password, query or fragment");
         }
         final URI exact = URI.create(URI.create(whole).toASCIIString());
+        if (scheme.equals("https") && exact.getRawAuthority().contains("_")) {
+            throw new IllegalArgumentException(
+                    "a certificate cannot be checked for a name with an underscore: give '"
+                            + written
+                            + "' another name");
+        }
         final int usualPort = scheme.equals("https") ? 443 : 80;
         final String url =
                 scheme

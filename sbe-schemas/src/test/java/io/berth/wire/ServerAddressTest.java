@@ -60,6 +60,7 @@ class ServerAddressTest {
         "model:0, '', must look like",
         "model:65536, '', must look like",
         "a_b:8_0, '', must look like",
+        "https://a_b, '', with an underscore",
         "a b, '', must look like",
         "http://user:secret@model, '', takes no user",
         "model/?a=b, '', takes no user",
