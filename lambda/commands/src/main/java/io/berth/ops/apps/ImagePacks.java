@@ -8,7 +8,6 @@ import io.berth.code.BadCode;
 import io.berth.deploy.AppCluster;
 import io.berth.deploy.Release;
 import io.berth.deploy.Step;
-import io.berth.errors.UserError;
 import io.berth.functions.LambdaCatalog;
 import io.berth.functions.WorkerLabels;
 import io.berth.image.ImageArchive;
@@ -168,12 +167,7 @@ final class ImagePacks implements AutoCloseable {
         }
     }
 
-    /** Throws {@link BadCode} if the cluster takes no images at all. */
     private String architectureFor(final String declared) {
-        try {
-        } catch (final UserError tooOld) {
-            throw new BadCode(tooOld.getMessage());
-        }
         return WorkerLabels.architecture(
                 cluster.catalog.nodes,
                 cluster.tenant,
