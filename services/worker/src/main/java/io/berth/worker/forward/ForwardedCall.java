@@ -29,6 +29,9 @@ final class ForwardedCall implements ServerConnection.Listener {
     /** The time for a server to end a request once it knows that the connection is closed. */
     private static final long NOTICE_NS = 100_000_000L;
 
+    /** A server that writes this much for nobody sends a download, and notices a close at once. */
+    private static final long MAX_DISCARDED = 16 << 20;
+
     final Run run;
 
     private final ServerSeat seat;
@@ -41,6 +44,7 @@ final class ForwardedCall implements ServerConnection.Listener {
     /** Whether the server has been told that nobody reads its response. */
     private boolean isHalfClosed;
 
+    private long discarded;
     private Future<?> timer;
 
     /** The status of the response, or 0 until its head has arrived. */
@@ -148,6 +152,11 @@ final class ForwardedCall implements ServerConnection.Listener {
                 isError()
                         ? Math.min(content.readableBytes(), PayloadLimits.INLINE - length)
                         : content.readableBytes();
+        discarded += isHalfClosed ? content.readableBytes() : 0;
+        if (discarded > MAX_DISCARDED) {
+            timer.cancel(false);
+            cutOff();
+        }
         if (isAbandoned || more == 0) {
             return;
         }
@@ -258,7 +267,6 @@ final class ForwardedCall implements ServerConnection.Listener {
 
     /** A stream may be endless, and its server may learn of a close only with its second write. */
     private void cutOff() {
-        notePart();
         seat.disconnect();
         connection = null;
         final long holdNs = Math.min(seat.spec.timeoutNs(), 2 * longestGapNs) + NOTICE_NS;

@@ -476,22 +476,30 @@ class ForwarderTest {
         assertEquals(List.of(), seat.errorReports);
     }
 
-    @Test
-    void shouldCutOffAnEndlessStreamWhoseServerIgnoresThatItsCallerHasLeft() {
+    @ParameterizedTest(name = "a download: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldCutOffAnEndlessStreamWhoseServerIgnoresThatItsCallerHasLeft(
+            final boolean isDownload) {
+        // A download must end by its size, long before either timeout.
+        driver.timeoutNs = LONG_NS;
+        final String part = isDownload ? "x".repeat(64 << 10) : "data: x||";
         final CompletableFuture<Void> hasNoticed = new CompletableFuture<>();
         server.script =
                 (request, socket) -> {
                     try {
                         write(socket, "HTTP/1.0 200 OK||");
                         while (true) {
-                            write(socket, "data: x||");
+                            write(socket, part);
                         }
                     } finally {
                         hasNoticed.complete(null);
                     }
                 };
         final Call call =
-                seat(new Forwarder.Timings(LONG_NS, LONG_NS, LONG_NS, SHORT_NS), "")
+                seat(
+                                new Forwarder.Timings(
+                                        LONG_NS, LONG_NS, LONG_NS, isDownload ? LONG_NS : SHORT_NS),
+                                "")
                         .started()
                         .send("1");
         driver.await(() -> call.result.size() > 0);
