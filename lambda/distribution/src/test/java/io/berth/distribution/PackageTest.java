@@ -47,7 +47,7 @@ class PackageTest {
         try (Installation host = new Installation(directory)) {
             assertHas(host.type(0, "berth soak --help"), "--threshold");
             assertHas(host.type(0, "berth failover --help"), "--by");
-            assertHas(host.type(2, "berth demo"), "install the package berth-tools");
+            assertHas(host.type(2, "berth demo"), "install the packages berth and berth-tools");
             host.run(0, "dpkg-deb", "--extract", TOOLS, ".");
             assertHas(host.type(0, "berth demo --help"), "Usage: berth demo");
         }
