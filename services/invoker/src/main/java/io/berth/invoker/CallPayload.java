@@ -1,15 +1,14 @@
 package io.berth.invoker;
 
 import io.berth.client.PayloadSource;
-import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The payload of a call, which also tells the cluster client whether its caller has left. */
-record CallPayload(DirectBuffer payloadBuffer, BooleanSupplier hasCallerLeft)
+record CallPayload(DirectBuffer payloadBuffer, Invocation.CallerWatch caller)
         implements PayloadSource {
     CallPayload(final Invocation call) {
-        this(new UnsafeBuffer(call.payload()), call.hasCallerLeft());
+        this(new UnsafeBuffer(call.payload()), call.caller());
     }
 
     @Override
@@ -24,6 +23,6 @@ record CallPayload(DirectBuffer payloadBuffer, BooleanSupplier hasCallerLeft)
 
     @Override
     public boolean isAbandoned() {
-        return hasCallerLeft.getAsBoolean();
+        return caller.hasLeft();
     }
 }

@@ -8,7 +8,6 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 
 /**
  * A call of a function.
@@ -16,7 +15,7 @@ import java.util.function.BooleanSupplier;
  * @param sdkInvocationId the {@code amz-sdk-invocation-id}, constant across retries, or null.
  * @param attempt the attempt number in {@code amz-sdk-request}, from 1, or 0 if unknown.
  * @param trace null unless the call is sampled.
- * @param hasCallerLeft whether the caller has closed its connection.
+ * @param caller tells when the caller has closed its connection.
  */
 public record Invocation(
         FunctionName function,
@@ -25,7 +24,7 @@ public record Invocation(
         String sdkInvocationId,
         int attempt,
         Trace trace,
-        BooleanSupplier hasCallerLeft) {
+        CallerWatch caller) {
 
     /** Creates a call that is not sampled. */
     public Invocation(
@@ -38,8 +37,11 @@ public record Invocation(
     }
 
     public Invocation withOptions(final InvokeOptions other) {
-        return new Invocation(
-                function, payload, other, sdkInvocationId, attempt, trace, hasCallerLeft);
+        return new Invocation(function, payload, other, sdkInvocationId, attempt, trace, caller);
+    }
+
+    public Invocation withCaller(final CallerWatch other) {
+        return new Invocation(function, payload, options, sdkInvocationId, attempt, trace, other);
     }
 
     /** Returns the name that cluster clients use: {@code tenant/NAME[:QUALIFIER]}. */
@@ -59,6 +61,16 @@ public record Invocation(
         return result.reason() == EndReason.DEADLINE && result.cause() != EndReason.NONE
                 ? result.cause()
                 : result.reason();
+    }
+
+    /** Observes the connection of a call's caller. Thread-safe. */
+    public interface CallerWatch {
+        boolean hasLeft();
+
+        /**
+         * Runs the action once the caller has left, if a streamed call is to end with its caller.
+         */
+        default void onLeave(final Runnable cancel) {}
     }
 
     /** Observes a sampled call. */

@@ -13,7 +13,8 @@ import java.util.function.Consumer;
 
 /**
  * Runs functions for a front end or an event store. No method blocks. Futures are never cancelled,
- * so a call continues when its connection closes. An expected error is a {@code Failure}.
+ * so a call continues when its connection closes, unless its {@link Invocation.CallerWatch} ends
+ * it. An expected error is a {@code Failure}.
  */
 public interface Invoker {
     /** Invokes a function and buffers its whole result. */
@@ -32,8 +33,10 @@ public interface Invoker {
 
             @Override
             public CompletableFuture<ResultStream> stream(final Invocation call) {
-                return CompletableFuture.completedFuture(
-                        client.stream(call.target(), new CallPayload(call), call.options()));
+                final ResultStream stream =
+                        client.stream(call.target(), new CallPayload(call), call.options());
+                call.caller().onLeave(stream.result()::requestCancel);
+                return CompletableFuture.completedFuture(stream);
             }
         };
     }

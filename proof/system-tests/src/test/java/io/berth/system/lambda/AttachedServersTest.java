@@ -40,6 +40,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadLocalRandom;
@@ -225,6 +226,81 @@ class AttachedServersTest {
                 }
             }
         }
+    }
+
+    @Test
+    void shouldTellTheServerOfAQuietStreamThatItsCallerHasLeft() throws IOException {
+        try (ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            listener.setSoTimeout((int) LONG.toMillis());
+            create("quiet", Duration.ofMinutes(10));
+            attach("quiet", "127.0.0.1:" + listener.getLocalPort(), "", 1);
+
+            final Socket caller = send(0, "quiet", "GET /events", "", "");
+            try (caller;
+                    Socket server = acceptRequest(listener)) {
+                server.getOutputStream()
+                        .write("HTTP/1.0 200 OK\r\n\r\ndata: x\n\n".getBytes(UTF_8));
+                assertTrue(
+                        new BufferedReader(new InputStreamReader(caller.getInputStream(), UTF_8))
+                                .lines()
+                                .anyMatch("data: x"::equals));
+
+                caller.close();
+
+                assertEquals(-1, server.getInputStream().read());
+            }
+        }
+    }
+
+    /** Skips the health checks, which send nothing. */
+    private static Socket acceptRequest(final ServerSocket listener) throws IOException {
+        while (true) {
+            final Socket socket = listener.accept();
+            socket.setSoTimeout(listener.getSoTimeout());
+            if (socket.getInputStream().read(new byte[4_096]) > 0) {
+                return socket;
+            }
+            socket.close();
+        }
+    }
+
+    @Test
+    void shouldNotSendTheRequestOfACallerWhoHasLeftTheQueue() throws IOException {
+        final CompletableFuture<Void> mayRespond = new CompletableFuture<>();
+        final List<String> received = new CopyOnWriteArrayList<>();
+        final SlotServer server =
+                server().route(
+                                "/wait",
+                                exchange -> {
+                                    received.add(exchange.getRequestURI().getQuery());
+                                    mayRespond.join();
+                                    respond(exchange, 200, "ok");
+                                });
+        create("left", LONG);
+        attach("left", server.url(), "", 1);
+
+        try (Socket first = send(0, "left", "GET /wait?first", "", "")) {
+            cluster.await("the first request", () -> !received.isEmpty());
+            try (Socket left = send(1, "left", "GET /wait?left", "", "")) {
+                cluster.await("a queue", () -> queued("left") == 1);
+                left.shutdownOutput();
+
+                assertEquals(
+                        "HTTP/1.1 499", new String(left.getInputStream().readNBytes(12), UTF_8));
+                cluster.await("an empty queue", () -> queued("left") == 0);
+            }
+            mayRespond.complete(null);
+            assertEquals("HTTP/1.1 200", new String(first.getInputStream().readNBytes(12), UTF_8));
+        } finally {
+            mayRespond.complete(null);
+        }
+
+        assertTrue(exchange(1, "left", "GET /wait?last", "", "").startsWith("HTTP/1.1 200"));
+        assertEquals(List.of("first", "last"), received);
+    }
+
+    private static long queued(final String function) {
+        return cluster.ask(operator -> operator.describeFunction(TENANT, function).queued());
     }
 
     /** Serves one endless stream at a time, until its input ends, as model servers do. */

@@ -2,6 +2,7 @@ package io.berth.front.http;
 
 import io.berth.concurrent.TenantShares;
 import io.berth.errors.Failure;
+import io.berth.invoker.Invocation;
 import io.berth.transport.HttpHeads;
 import io.berth.transport.ShortWrites;
 import io.netty.buffer.Unpooled;
@@ -41,14 +42,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
 /**
  * Handles the requests of one connection, one at a time and in order. Closing the connection
- * cancels no running call, as the client may retry to get the result. Runs on the channel's event
- * loop.
+ * cancels no function's call, as the client may retry to get the result. Runs on the channel's
+ * event loop.
  */
 final class Connection extends ChannelDuplexHandler {
     /** Bytes per write, which limits Netty's copies; also the least progress per idle timeout. */
@@ -86,7 +87,7 @@ final class Connection extends ChannelDuplexHandler {
     /** Whether the client has half-closed. Requests already received still get responses. */
     private volatile boolean hasPeerStopped;
 
-    private final BooleanSupplier hasPeerLeft = () -> hasPeerStopped || !channel.isActive();
+    private final PeerWatch peer = new PeerWatch();
 
     /** The account of the tenant that last used this connection. */
     private Account owner;
@@ -154,6 +155,7 @@ final class Connection extends ChannelDuplexHandler {
             }
         } else if (event == ChannelInputShutdownEvent.INSTANCE) {
             hasPeerStopped = true;
+            peer.cancelCall();
             if (!isPaused()) {
                 context.close();
             }
@@ -200,7 +202,7 @@ final class Connection extends ChannelDuplexHandler {
             beganNs = System.nanoTime();
             account = traffic.withoutTenant;
             request = dispatcher.route(head, (InetSocketAddress) channel.remoteAddress(), hasTls);
-            request.hasPeerLeft(hasPeerLeft);
+            request.peerWatch(peer);
         }
         if (part.decoderResult().isFailure()) {
             throw LambdaError.invalidContent(
@@ -493,6 +495,7 @@ final class Connection extends ChannelDuplexHandler {
         }
         account.releaseBody(sending.body().length);
         sending = null;
+        peer.forgetCall();
         if (state == State.DISCARDING) {
             return;
         }
@@ -518,6 +521,7 @@ final class Connection extends ChannelDuplexHandler {
     @Override
     public void channelInactive(final ChannelHandlerContext context) {
         timer.cancel(false);
+        peer.cancelCall();
         dropUpload();
         dropAnswer();
         pipelined.forEach(ReferenceCountUtil::release);
@@ -550,5 +554,37 @@ final class Connection extends ChannelDuplexHandler {
             dispatcher.tell("a connection", cause);
         }
         channel.close();
+    }
+
+    /**
+     * Cancels the call of the current request, if that has asked for it, when the client leaves.
+     */
+    private final class PeerWatch implements Invocation.CallerWatch {
+        private final AtomicReference<Runnable> cancel = new AtomicReference<>();
+
+        @Override
+        public boolean hasLeft() {
+            return hasPeerStopped || !channel.isActive();
+        }
+
+        @Override
+        public void onLeave(final Runnable action) {
+            cancel.set(action);
+            if (hasLeft()) {
+                cancelCall();
+            }
+        }
+
+        void cancelCall() {
+            final Runnable action = cancel.getAndSet(null);
+            if (action != null) {
+                action.run();
+            }
+        }
+
+        /** Keeps an idle connection from holding the last call's payload. */
+        void forgetCall() {
+            cancel.lazySet(null);
+        }
     }
 }

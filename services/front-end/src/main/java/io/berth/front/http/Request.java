@@ -17,7 +17,6 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -54,7 +53,7 @@ public final class Request {
     private byte[] body = NOTHING;
     private Upload upload;
     private Caller caller;
-    private BooleanSupplier hasPeerLeft = () -> false;
+    private Invocation.CallerWatch peerWatch = () -> false;
     private String chargedTenant = TenantShares.NO_TENANT;
     private ObjLongConsumer<Response> responseListener;
     private RouteName routeName;
@@ -316,12 +315,17 @@ public final class Request {
         return caller;
     }
 
-    /** Returns a thread-safe check of whether the client has closed its side of the connection. */
-    public BooleanSupplier hasPeerLeft() {
-        return hasPeerLeft;
+    /** Returns a watch whose calls outlast their caller, who may retry to get the result. */
+    public Invocation.CallerWatch hasPeerLeft() {
+        return peerWatch::hasLeft;
     }
 
-    void hasPeerLeft(final BooleanSupplier check) {
-        hasPeerLeft = check;
+    /** Returns a watch that cancels a call when the client closes its side of the connection. */
+    public Invocation.CallerWatch peerWatch() {
+        return peerWatch;
+    }
+
+    void peerWatch(final Invocation.CallerWatch watch) {
+        peerWatch = watch;
     }
 }

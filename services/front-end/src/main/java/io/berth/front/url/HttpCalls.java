@@ -36,6 +36,11 @@ import java.util.function.Supplier;
 /** Calls functions with the events of HTTP requests, and turns their results into responses. */
 public final class HttpCalls {
     /**
+     * The status of nginx for a caller who has left, which no figure counts as a server's error.
+     */
+    private static final int CLIENT_CLOSED = 499;
+
+    /**
      * Larger results are parsed in a thread pool, so as not to stall the cluster client's thread.
      */
     private static final int LARGE_RESULT = 16 << 10;
@@ -110,8 +115,13 @@ public final class HttpCalls {
         final CallTrace trace = tracer.begin(request, function, CallTrace.Trigger.URL);
         final Invocation call =
                 withKey(
-                        callOf(request, function, PassedHttp.payloadOf(request, context), trace),
-                        key);
+                                callOf(
+                                        request,
+                                        function,
+                                        PassedHttp.payloadOf(request, context),
+                                        trace),
+                                key)
+                        .withCaller(request.peerWatch());
         return invoker.stream(call)
                 .thenCompose(
                         stream ->
@@ -134,6 +144,9 @@ public final class HttpCalls {
             final Invocation call,
             final InvocationResult result,
             final byte[] bytes) {
+        if (result.reason() == EndReason.CANCELLED && call.caller().hasLeft()) {
+            return Response.json(CLIENT_CLOSED, Map.of("message", "Client Closed Request"));
+        }
         attribute(request, result);
         final LambdaError refusal = Outcomes.refusal(call.function(), result);
         // A lost call gets 502, because Lambda's 409 would pass for the server's own response.
