@@ -40,10 +40,6 @@ public record Invocation(
         return new Invocation(function, payload, other, sdkInvocationId, attempt, trace, caller);
     }
 
-    public Invocation withCaller(final CallerWatch other) {
-        return new Invocation(function, payload, options, sdkInvocationId, attempt, trace, other);
-    }
-
     /** Returns the name that cluster clients use: {@code tenant/NAME[:QUALIFIER]}. */
     public String target() {
         return function.tenant() + '/' + function.inCluster();
@@ -67,9 +63,7 @@ public record Invocation(
     public interface CallerWatch {
         boolean hasLeft();
 
-        /**
-         * Runs the action once the caller has left, if a streamed call is to end with its caller.
-         */
+        /** Registers how to cancel a streamed call. By default, a call outlasts its caller. */
         default void onLeave(final Runnable cancel) {}
     }
 

@@ -48,8 +48,8 @@ import javax.net.ssl.SSLException;
 
 /**
  * Handles the requests of one connection, one at a time and in order. Closing the connection
- * cancels no function's call, as the client may retry to get the result. Runs on the channel's
- * event loop.
+ * cancels only a request to an attached server: a client may retry to get a function's result. Runs
+ * on the channel's event loop.
  */
 final class Connection extends ChannelDuplexHandler {
     /** Bytes per write, which limits Netty's copies; also the least progress per idle timeout. */
@@ -556,9 +556,7 @@ final class Connection extends ChannelDuplexHandler {
         channel.close();
     }
 
-    /**
-     * Cancels the call of the current request, if that has asked for it, when the client leaves.
-     */
+    /** Cancels the current request to an attached server when the client leaves. */
     private final class PeerWatch implements Invocation.CallerWatch {
         private final AtomicReference<Runnable> cancel = new AtomicReference<>();
 

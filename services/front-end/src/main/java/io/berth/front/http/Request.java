@@ -315,13 +315,13 @@ public final class Request {
         return caller;
     }
 
-    /** Returns a watch whose calls outlast their caller, who may retry to get the result. */
-    public Invocation.CallerWatch hasPeerLeft() {
+    /** Returns a watch that cancels nothing, because the client may retry to get the result. */
+    public Invocation.CallerWatch passiveWatch() {
         return peerWatch::hasLeft;
     }
 
     /** Returns a watch that cancels a call when the client closes its side of the connection. */
-    public Invocation.CallerWatch peerWatch() {
+    public Invocation.CallerWatch cancellingWatch() {
         return peerWatch;
     }
 

@@ -56,7 +56,7 @@ public final class HttpInvocation {
                 sdkId == null ? request.header(PHP_INVOCATION_ID) : sdkId,
                 attemptOf(request),
                 trace,
-                request.hasPeerLeft());
+                request.passiveWatch());
     }
 
     /** Returns the attempt, or 0 if unknown. Some Ruby SDKs count from 0, so 1 may be a retry. */

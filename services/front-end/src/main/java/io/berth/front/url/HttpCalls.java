@@ -35,9 +35,7 @@ import java.util.function.Supplier;
 
 /** Calls functions with the events of HTTP requests, and turns their results into responses. */
 public final class HttpCalls {
-    /**
-     * The status of nginx for a caller who has left, which no figure counts as a server's error.
-     */
+    /** The status that nginx logs for a caller who has left. A 5xx status would raise alerts. */
     private static final int CLIENT_CLOSED = 499;
 
     /**
@@ -113,15 +111,9 @@ public final class HttpCalls {
             final String key,
             final EventContext context) {
         final CallTrace trace = tracer.begin(request, function, CallTrace.Trigger.URL);
+        final byte[] payload = PassedHttp.payloadOf(request, context);
         final Invocation call =
-                withKey(
-                                callOf(
-                                        request,
-                                        function,
-                                        PassedHttp.payloadOf(request, context),
-                                        trace),
-                                key)
-                        .withCaller(request.peerWatch());
+                withKey(callOf(request, function, payload, trace, request.cancellingWatch()), key);
         return invoker.stream(call)
                 .thenCompose(
                         stream ->
@@ -192,6 +184,15 @@ public final class HttpCalls {
             final FunctionName function,
             final byte[] event,
             final CallTrace trace) {
+        return callOf(request, function, event, trace, request.passiveWatch());
+    }
+
+    private Invocation callOf(
+            final Request request,
+            final FunctionName function,
+            final byte[] event,
+            final CallTrace trace,
+            final Invocation.CallerWatch caller) {
         if (event.length > PayloadLimits.WHOLE) {
             throw LambdaError.tooLarge(
                     "The request has more than " + PayloadLimits.WHOLE + " bytes as an event.");
@@ -205,7 +206,7 @@ public final class HttpCalls {
                 null,
                 0,
                 trace,
-                request.hasPeerLeft());
+                caller);
     }
 
     public CompletableFuture<InvocationResult> invoke(final Invocation call) {
