@@ -19,6 +19,7 @@
     <dependency><groupId>io.berth</groupId><artifactId>code-store</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>control</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>http-routes</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>http-client</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
     <dependency>
       <groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-otlp</artifactId>
@@ -31,6 +32,18 @@
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-sender-jdk</artifactId><scope>runtime</scope></dependency>
     <!-- TLS. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
+    <!-- HTTP/2 for callers. -->
+    <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http2</artifactId></dependency>
+    <!-- BoringSSL completes four times as many handshakes as the JDK's TLS, which other systems use. -->
+    <dependency><groupId>io.netty</groupId><artifactId>netty-tcnative-classes</artifactId></dependency>
+    <dependency>
+      <groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId><classifier>linux-x86_64</classifier>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId><classifier>linux-aarch_64</classifier>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <!-- An event loop with this transport can watch the sockets of the media driver beside its own. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier></dependency>

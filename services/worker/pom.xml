@@ -18,10 +18,9 @@
     <dependency><groupId>io.berth</groupId><artifactId>function-api</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>control</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>http-client</artifactId></dependency>
     <!-- HTTP with many waiting connections on one thread, and with trailers. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
-    <!-- TLS to attached servers. -->
-    <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <!-- An event loop that can also wait for the media driver's sockets. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier></dependency>

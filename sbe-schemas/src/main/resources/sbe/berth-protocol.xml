@@ -22,6 +22,10 @@
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="64"/>
     </composite>
+    <composite name="groupOfAtMost128" description="A group of 0 to 128 entries">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="128"/>
+    </composite>
     <composite name="groupOf1To64" description="A group of 1 to 64 entries">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" minValue="1" maxValue="64"/>
@@ -106,6 +110,12 @@
       <validValue name="DRAIN" description="sends it no further calls">2</validValue>
       <validValue name="UNDRAIN" description="cancels a drain">3</validValue>
       <validValue name="DETACH" description="drains it and then forgets it">4</validValue>
+    </enum>
+    <enum name="ServerReport" encodingType="uint8" description="What a front end has noticed of a server">
+      <validValue name="NONE" description="nothing">0</validValue>
+      <validValue name="UNREACHABLE" description="a connection failed">1</validValue>
+      <validValue name="ERRS" description="it returns only errors, after a good response">2</validValue>
+      <validValue name="STILL_ERRS" description="it has returned no good response since the previous report">3</validValue>
     </enum>
     <enum name="PlacementKind" encodingType="uint8" description="How an invocation came to its sandbox">
       <validValue name="NONE" description="not placed">0</validValue>
@@ -954,13 +964,13 @@
   </sbe:message>
   <sbe:message name="ChangeServer" id="285" sinceVersion="5" description="Attaches, drains or detaches a server of a function (rule 72); answered with AdminResult">
     <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
-    <field name="slots" id="2" type="uint16" description="ATTACH: requests that the server takes at once, 1 to 256"/>
+    <field name="slots" id="2" type="uint16" description="ATTACH: requests that the server takes at once, 1 to 10,000, or to 256 below feature level 6"/>
     <field name="action" id="3" type="ServerAction" description="what to do"/>
-    <field name="sendsName" id="8" type="BooleanType" sinceVersion="6" description="ATTACH: TRUE if the header Host names the server instead of what the caller asked for"/>
     <data name="tenant" id="4" type="varString" description="name of the tenant"/>
     <data name="name" id="5" type="varString" description="name of the function"/>
     <data name="address" id="6" type="varString" description="URL of the server, or the name of the worker that has offered it; at most 128 bytes"/>
     <data name="check" id="7" type="varString" description="ATTACH: path of the health check, at most 127 bytes; empty: it only connects"/>
+    <data name="options" id="8" type="varString" sinceVersion="6" description="ATTACH: further settings as words, at most 255 bytes, which the balancer only passes on"/>
   </sbe:message>
   <sbe:message name="OfferServer" id="51" sinceVersion="5" description="Offers the worker as a server of a function or, without a name, to forward calls to attached servers (rule 72); not answered">
     <field name="workerId" id="1" type="uint64" description="worker id issued by the log"/>
@@ -1001,8 +1011,58 @@
   <sbe:message name="QueryWorker" id="14" sinceVersion="5" description="Asks whether the leader misses this worker too (rule 75); answered with WorkerSilent only if it does">
     <field name="workerId" id="1" type="uint64" description="worker id issued by the log"/>
   </sbe:message>
+  <sbe:message name="Borrow" id="15" sinceVersion="6" description="Asks for and returns slots of a function's servers, and renews their lease (rule 76)">
+    <field name="clientId" id="1" type="uint64" description="client id issued by the log"/>
+    <field name="handle" id="2" type="uint64" description="chosen by the client for one borrower, and never used again"/>
+    <field name="borrowerId" id="3" type="uint64" description="as in Loan; 0: none is known yet"/>
+    <field name="functionId" id="4" type="uint64" description="as in Loan; 0: none is known yet"/>
+    <field name="stamp" id="5" type="int64" description="above that of the previous message; only the client interprets it"/>
+    <field name="ticketsSeen" id="6" type="int64" description="the highest ticketsGranted of any Loan"/>
+    <field name="passed" id="7" type="int64" description="waiting requests that have left from the head without a granted ticket, in total"/>
+    <field name="failed" id="8" type="int64" description="requests that have ended without a whole response, in total"/>
+    <field name="busyNs" id="9" type="int64" description="duration of the requests that have ended, in total"/>
+    <field name="waiting" id="10" type="uint32" description="requests that wait for a slot"/>
+    <field name="wantsResponse" id="11" type="BooleanType" description="TRUE: respond even if nothing is lent"/>
+    <field name="lacksLoans" id="12" type="BooleanType" description="TRUE: send every loan again"/>
+    <field name="mayWait" id="23" type="BooleanType" description="as in Invoke"/>
+    <group name="loans" id="13" dimensionType="groupOfAtMost128" description="those that have changed since the last acknowledged message">
+      <field name="serverId" id="14" type="uint64" description="as in Loan"/>
+      <field name="returned" id="15" type="int64" description="slots returned, in total"/>
+      <field name="requests" id="16" type="int64" description="requests that have ended, in total"/>
+      <field name="busy" id="17" type="uint16" description="slots with a request"/>
+      <field name="wanted" id="18" type="uint16" description="slots that the client would like to hold"/>
+      <field name="isNeeded" id="19" type="BooleanType" description="TRUE: requests wait for these slots, and take no others"/>
+      <field name="report" id="20" type="ServerReport" description="sent once"/>
+    </group>
+    <data name="tenant" id="21" type="varString" description="name of the tenant; empty with a borrowerId"/>
+    <data name="name" id="22" type="varString" description="name of the function; empty with a borrowerId"/>
+  </sbe:message>
   <sbe:message name="WorkerSilent" id="37" sinceVersion="5" description="Answers QueryWorker; not numbered, because the client asks again">
     <field name="workerId" id="1" type="uint64" description="as in QueryWorker"/>
+  </sbe:message>
+  <sbe:message name="Loan" id="38" sinceVersion="6" description="The state of a borrower and of one of its loans (rule 76)">
+    <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
+    <field name="egressNumber" id="2" type="uint64" description="number of this message in its session and term, from 1"/>
+    <field name="handle" id="3" type="uint64" description="as in Borrow"/>
+    <field name="borrowerId" id="4" type="uint64" description="borrower id issued by the log; 0: there is none, see reason"/>
+    <field name="functionId" id="5" type="uint64" description="function id"/>
+    <field name="stamp" id="6" type="int64" description="as in the newest Borrow that was applied"/>
+    <field name="leaseNs" id="7" type="int64" description="requests may begin for this long after that Borrow was sent"/>
+    <field name="timeoutNs" id="8" type="int64" description="timeout of the function; requests must end this long after the lease"/>
+    <field name="ticketsGranted" id="9" type="int64" description="tickets that have got a slot, in total"/>
+    <field name="serverId" id="10" type="uint64" description="server id issued by the log; 0: the message is about no loan"/>
+    <field name="granted" id="11" type="int64" description="slots of the server that were lent, in total"/>
+    <field name="due" id="12" type="int64" description="slots that must be returned, in total"/>
+    <field name="tickets" id="13" type="uint32" description="tickets in the queue"/>
+    <field name="limitCurrent" id="14" type="uint32" description="as in Rejected, for reason or else for cause"/>
+    <field name="limitAllowed" id="15" type="uint32" description="as in Rejected, for reason or else for cause"/>
+    <field name="slots" id="16" type="uint16" description="slots of the server; 0: it is not in service"/>
+    <field name="reason" id="17" type="RejectReason" description="why tickets were refused; NO_LABELLED_WORKER: the function is called through workers"/>
+    <field name="cause" id="18" type="RejectReason" description="what the tickets wait for"/>
+    <field name="keeps" id="19" type="BooleanType" description="TRUE: slots may be used again, and held while idle"/>
+    <field name="mayRetry" id="20" type="BooleanType" description="TRUE: a needed slot is about to be free"/>
+    <field name="isGone" id="22" type="BooleanType" description="TRUE: the server has been detached, and the loan has ended"/>
+    <data name="code" id="21" type="varString" description="the server as in StartSandbox; empty if it is unchanged"/>
   </sbe:message>
   <sbe:message name="SetMaxPayload" id="266" sinceVersion="2" description="Sets the longest payload that the cell admits; answered with AdminResult">
     <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>

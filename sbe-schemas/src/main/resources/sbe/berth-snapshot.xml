@@ -656,14 +656,65 @@
     <field name="lastToken" id="14" type="int64" description="token of its latest grant"/>
     <field name="seats" id="15" type="ServerSeats" description="its sandboxes"/>
     <data name="address" id="16" type="varString" description="as in ChangeServer"/>
-    <data name="check" id="17" type="varString" description="as in ChangeServer"/>
+    <data name="check" id="17" type="varString" description="as in ChangeServer, followed by a space and its options if it has any"/>
   </sbe:message>
-  <sbe:message name="ServerRests" id="66" sinceVersion="6" description="What the records of servers lack: their rests, and the header Host">
+  <sbe:message name="ServerRests" id="66" sinceVersion="6" description="What the records of servers lack: their rests, their health and large numbers of slots">
     <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
       <field name="recordIndex" id="2" type="int32" description="index of the server"/>
       <field name="restsUntilNs" id="3" type="int64" description="cluster time until which it has no seats; 0: it does not rest"/>
       <field name="errorReports" id="4" type="uint8" description="events SERVER_ERRS without a good response between them, up to 4"/>
-      <field name="sendsName" id="5" type="uint8" description="1: as in ChangeServer"/>
+      <field name="moreSlots" id="5" type="int32" description="its slots beyond 256"/>
+      <field name="isChecked" id="6" type="uint8" description="1: a seat has started since the last doubt of its health"/>
+      <field name="checkPauseNs" id="7" type="int64" description="how long it may be without a seat while it is lent"/>
+      <field name="seatDueNs" id="8" type="int64" description="cluster time from which it needs a seat again"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="Tickets" id="67" sinceVersion="6" description="What the records of invocations lack: those that are tickets">
+    <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
+      <field name="recordIndex" id="2" type="int32" description="index of the invocation"/>
+      <field name="borrower" id="3" type="int32" description="index of its borrower"/>
+      <field name="ticketPrevious" id="4" type="int32" description="link in the borrower's list"/>
+      <field name="ticketNext" id="5" type="int32" description="link in the borrower's list"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="Borrowers" id="68" sinceVersion="6" description="The front ends that borrow slots, one record for each function">
+    <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
+      <field name="recordIndex" id="2" type="int32" description="index of the record"/>
+      <field name="generation" id="3" type="int64" description="generation of the index"/>
+      <field name="function" id="4" type="int32" description="index of its function"/>
+      <field name="clientId" id="5" type="uint64" description="client id"/>
+      <field name="principalHash" id="6" type="int64" description="hash of the client's principal"/>
+      <field name="handle" id="7" type="uint64" description="as in Borrow"/>
+      <field name="stamp" id="8" type="int64" description="as in its newest Borrow"/>
+      <field name="heardAtNs" id="9" type="int64" description="cluster time of its newest Borrow"/>
+      <field name="expiresAtNs" id="10" type="int64" description="cluster time at which its slots are free"/>
+      <field name="recalledUntilNs" id="11" type="int64" description="cluster time until which it may not keep slots"/>
+      <field name="ticketsGranted" id="12" type="int64" description="as in Loan"/>
+      <field name="passed" id="13" type="int64" description="as in Borrow"/>
+      <field name="failed" id="14" type="int64" description="as in Borrow"/>
+      <field name="busyNs" id="15" type="int64" description="as in Borrow"/>
+      <field name="keeps" id="16" type="uint8" description="1: as in its newest Loan"/>
+      <field name="mayIdle" id="17" type="uint8" description="1: it may hold idle slots that it has not returned yet"/>
+      <field name="ticketHead" id="18" type="int32" description="its oldest ticket"/>
+      <field name="ticketTail" id="19" type="int32" description="its newest ticket"/>
+      <field name="loanHead" id="20" type="int32" description="its oldest loan"/>
+      <field name="loanTail" id="21" type="int32" description="its newest loan"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="Loans" id="69" sinceVersion="6" description="The slots of one server that one borrower holds">
+    <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
+      <field name="recordIndex" id="2" type="int32" description="index of the record"/>
+      <field name="generation" id="3" type="int64" description="generation of the index"/>
+      <field name="borrower" id="4" type="int32" description="index of its borrower"/>
+      <field name="server" id="5" type="int32" description="index of its server"/>
+      <field name="loanPrevious" id="6" type="int32" description="link in the borrower's list"/>
+      <field name="loanNext" id="7" type="int32" description="link in the borrower's list"/>
+      <field name="granted" id="8" type="int64" description="as in Loan"/>
+      <field name="returned" id="9" type="int64" description="as in Borrow"/>
+      <field name="due" id="10" type="int64" description="as in Loan"/>
+      <field name="requests" id="11" type="int64" description="as in Borrow"/>
+      <field name="busy" id="12" type="int32" description="as in Borrow"/>
+      <field name="toldSlots" id="13" type="int32" description="slots in its newest Loan"/>
     </group>
   </sbe:message>
   <sbe:message name="SnapshotEnd" id="99" description="Closes a snapshot; without it the snapshot is refused">

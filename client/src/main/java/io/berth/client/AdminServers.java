@@ -2,7 +2,6 @@ package io.berth.client;
 
 import io.berth.migration.LevelRule;
 import io.berth.schemas.protocol.AdminResultDecoder;
-import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.ChangeServerEncoder;
 import io.berth.schemas.protocol.ServerAction;
 import io.berth.wire.Downgrade;
@@ -23,7 +22,7 @@ public final class AdminServers {
         this.questions = questions;
     }
 
-    /** Attaches a server that takes 1 to 256 requests at once, or changes its settings. */
+    /** Attaches a server that takes 1 to 10,000 requests at once, or changes its settings. */
     public AdminReply attach(
             final String tenant,
             final String function,
@@ -40,21 +39,21 @@ public final class AdminServers {
                 function,
                 server.url(),
                 server.check(),
-                server.sendsName());
+                server.options().text());
     }
 
     /** Sends the server no further calls. {@code server} is its URL, or its worker's name. */
     public AdminReply drain(final String tenant, final String function, final String server) {
-        return send(ServerAction.DRAIN, 0, tenant, function, server, "", false);
+        return send(ServerAction.DRAIN, 0, tenant, function, server, "", "");
     }
 
     public AdminReply undrain(final String tenant, final String function, final String server) {
-        return send(ServerAction.UNDRAIN, 0, tenant, function, server, "", false);
+        return send(ServerAction.UNDRAIN, 0, tenant, function, server, "", "");
     }
 
     /** Drains the server, and forgets it when its last call has ended. */
     public AdminReply detach(final String tenant, final String function, final String server) {
-        return send(ServerAction.DETACH, 0, tenant, function, server, "", false);
+        return send(ServerAction.DETACH, 0, tenant, function, server, "", "");
     }
 
     private AdminReply send(
@@ -64,19 +63,19 @@ public final class AdminServers {
             final String function,
             final String address,
             final String check,
-            final boolean sendsName) {
-        final int version = sendsName ? ServerLimits.POOL_LEVEL : LevelRule.SERVERS.level();
+            final String options) {
+        final int version = options.isEmpty() ? LevelRule.SERVERS.level() : ServerLimits.POOL_LEVEL;
 
         final ChangeServerEncoder message =
                 questions
                         .begin(new ChangeServerEncoder())
                         .action(action)
                         .slots(slots)
-                        .sendsName(sendsName ? BooleanType.TRUE : BooleanType.FALSE)
                         .tenant(tenant)
                         .name(function)
                         .address(address)
-                        .check(check);
+                        .check(check)
+                        .options(options);
         final int length =
                 new Downgrade(StructureCheck.protocol())
                         .to(version, questions.buffer, message.limit());

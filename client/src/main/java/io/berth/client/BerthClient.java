@@ -1,5 +1,6 @@
 package io.berth.client;
 
+import io.berth.client.loans.Borrowing;
 import io.berth.client.protocol.CallOutcome;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.ClientProtocol;
@@ -58,6 +59,7 @@ public final class BerthClient implements FunctionCaller, AutoCloseable {
     private final ErrorHandler errorHandler;
     private final InvokeClient client;
     private final DutyCycle cycle;
+    private final Borrowing borrowing;
     private final boolean isLocal;
     private final Thread thread;
 
@@ -74,6 +76,8 @@ public final class BerthClient implements FunctionCaller, AutoCloseable {
         isLocal = context.localWorker() != null;
         client = InvokeClient.connect(context.clone().runsDriver(true).listener(new Listener()));
         cycle = client.dutyCycle();
+        borrowing = new Borrowing(cycle::wake);
+        client.attach(borrowing);
         thread = new Thread(this::run, "berth-client");
         thread.setDaemon(true);
     }
@@ -267,6 +271,14 @@ public final class BerthClient implements FunctionCaller, AutoCloseable {
      */
     public DutyCycle dutyCycle() {
         return cycle;
+    }
+
+    /**
+     * Returns the slots of servers that Berth's front end borrows through this client. This method
+     * is internal, and may change in any release.
+     */
+    public Borrowing borrowing() {
+        return borrowing;
     }
 
     private void run() {

@@ -206,6 +206,12 @@ public record InvocationResult(
         return local(ClientEnd.NOT_RUN, reason, "", new Rejection(), "");
     }
 
+    /** Creates the outcome of a request that has got no slot. This method is internal. */
+    public static InvocationResult notRun(
+            final EndReason reason, final String function, final Rejection rejection) {
+        return local(ClientEnd.NOT_RUN, reason, function, rejection, "");
+    }
+
     /** Creates the outcome of a call that may have run, for a test. */
     public static InvocationResult unknown(final EndReason reason) {
         return local(ClientEnd.UNKNOWN, reason, "", new Rejection(), "");

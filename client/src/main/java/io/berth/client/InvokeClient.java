@@ -6,6 +6,7 @@ import io.berth.client.protocol.ClientCounters;
 import io.berth.client.protocol.ClientProtocol;
 import io.berth.client.protocol.InvokeRequest;
 import io.berth.client.protocol.LeaderContact;
+import io.berth.client.protocol.LoanProtocol;
 import io.berth.client.transport.BalancerSession;
 import io.berth.client.transport.ClientDriver;
 import io.berth.client.transport.ClusterLinkContext;
@@ -224,6 +225,10 @@ public final class InvokeClient implements AutoCloseable {
     /** Returns why the client has stopped by itself, or "". */
     String failure() {
         return ctx.namesProblems() ? transport.failure : "";
+    }
+
+    void attach(final LoanProtocol loans) {
+        protocol.attach(loans);
     }
 
     DutyCycle dutyCycle() {

@@ -154,8 +154,8 @@ final class ChangeDescription {
         if (change.action() == ServerAction.ATTACH) {
             add("slots", change.slots());
             add("health", change.check());
-            if (change.sendsName() == BooleanType.TRUE) {
-                add("hostHeader", "server");
+            if (change.optionsLength() > 0) {
+                add("options", change.options());
             }
         }
     }

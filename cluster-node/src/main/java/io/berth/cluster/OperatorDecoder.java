@@ -349,7 +349,7 @@ final class OperatorDecoder extends IngressDecoder {
                 text(m::getName),
                 text(m::getAddress),
                 text(m::getCheck),
-                m.sendsName() == BooleanType.TRUE);
+                text(m::getOptions));
     }
 
     private SetOutage read(final SetOutageDecoder m) {

@@ -6,12 +6,14 @@ import io.berth.placement.message.ClientMessages.FunctionResolved;
 import io.berth.placement.message.ClientMessages.HelloRejected;
 import io.berth.placement.message.ClientMessages.Rejected;
 import io.berth.placement.message.EgressMessage;
+import io.berth.placement.message.Loan;
 import io.berth.placement.message.OperatorMessages.AdminResult;
 import io.berth.placement.message.OperatorPages.FunctionPage;
 import io.berth.placement.message.OperatorPages.HeldCallsPage;
 import io.berth.placement.message.OperatorPages.InvocationPage;
 import io.berth.placement.message.OperatorPages.TenantPage;
 import io.berth.schemas.protocol.BookingUseDecoder;
+import io.berth.schemas.protocol.BorrowDecoder;
 import io.berth.schemas.protocol.CancelDecoder;
 import io.berth.schemas.protocol.CancelInvocationDecoder;
 import io.berth.schemas.protocol.ChangeFunctionDecoder;
@@ -80,6 +82,7 @@ final class Permissions {
     private final StructureCheck structure = StructureCheck.protocol();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final InvokeDecoder invoke = new InvokeDecoder();
+    private final BorrowDecoder borrow = new BorrowDecoder();
     private int length;
 
     Permissions(final StateMachine heart) {
@@ -133,6 +136,8 @@ final class Permissions {
                     calls
                             && length >= BODY + InvokeDecoder.BLOCK_LENGTH
                             && has(grant, heart.tenantOfFunction(as(invoke).functionId()));
+            case BorrowDecoder.TEMPLATE_ID ->
+                    grant.isFrontEnd() && isSound() && has(grant, tenantOfBorrow());
             case ResolveFunctionDecoder.TEMPLATE_ID,
                     DescribeFunctionDecoder.TEMPLATE_ID,
                     DescribeInvocationDecoder.TEMPLATE_ID,
@@ -168,6 +173,17 @@ final class Permissions {
     /** A null tenant is allowed: the target does not exist, and the response will report that. */
     private static boolean has(final Grant grant, final String tenant) {
         return tenant == null || grant.covers(tenant);
+    }
+
+    private String tenantOfBorrow() {
+        if (as(borrow).borrowerId() != 0) {
+            return heart.tenantOfFunction(borrow.functionId());
+        }
+        final BorrowDecoder.LoansDecoder loans = borrow.loans();
+        while (loans.hasNext()) {
+            loans.next();
+        }
+        return borrow.tenant();
     }
 
     /** An in-process function can read the worker's keys, and so needs an operator. */
@@ -252,6 +268,12 @@ final class Permissions {
                 rejected.reason = RejectReason.NOT_ALLOWED;
                 rejected.cause = RejectReason.NONE;
                 return rejected;
+            }
+            case BorrowDecoder.TEMPLATE_ID -> {
+                final Loan refused = new Loan();
+                refused.handle = as(borrow).handle();
+                refused.reason = RejectReason.NOT_ALLOWED;
+                return refused;
             }
             default -> {
                 return new AdminResult(0, first, 0, 0, RejectReason.NOT_ALLOWED);

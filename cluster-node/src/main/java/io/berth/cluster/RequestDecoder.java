@@ -1,6 +1,7 @@
 package io.berth.cluster;
 
 import io.berth.migration.LevelValues;
+import io.berth.placement.message.Borrow;
 import io.berth.placement.message.ClientRequests.Cancel;
 import io.berth.placement.message.ClientRequests.ClientGoodbye;
 import io.berth.placement.message.ClientRequests.ClientHello;
@@ -26,6 +27,7 @@ import io.berth.placement.message.WorkerRequests.WorkerReportSlot;
 import io.berth.placement.message.WorkerRequests.WorkerResync;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.BookingUseDecoder;
+import io.berth.schemas.protocol.BorrowDecoder;
 import io.berth.schemas.protocol.CancelDecoder;
 import io.berth.schemas.protocol.ClientGoodbyeDecoder;
 import io.berth.schemas.protocol.ClientHelloDecoder;
@@ -40,6 +42,7 @@ import io.berth.schemas.protocol.ReleaseDecoder;
 import io.berth.schemas.protocol.ResolveFunctionDecoder;
 import io.berth.schemas.protocol.ResolveRouteDecoder;
 import io.berth.schemas.protocol.SandboxState;
+import io.berth.schemas.protocol.ServerReport;
 import io.berth.schemas.protocol.StartProblemDecoder;
 import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.schemas.protocol.WorkerEventsDecoder;
@@ -69,6 +72,8 @@ final class RequestDecoder extends IngressDecoder {
     private final BookingUseDecoder useDecoder = new BookingUseDecoder();
     private final BookingUse use = new BookingUse();
 
+    private final BorrowDecoder borrowDecoder = new BorrowDecoder();
+    private final Borrow borrow = new Borrow();
     private int knownFlags;
     private WorkerEventKind newestKind;
 
@@ -89,6 +94,7 @@ final class RequestDecoder extends IngressDecoder {
             case InvokeWithDecoder.TEMPLATE_ID -> read(of(invokeWithDecoder));
             case WorkerPulseDecoder.TEMPLATE_ID -> read(of(pulseDecoder));
             case WorkerEventsDecoder.TEMPLATE_ID -> read(of(eventsDecoder));
+            case BorrowDecoder.TEMPLATE_ID -> read(of(borrowDecoder));
             case CancelDecoder.TEMPLATE_ID -> read(of(new CancelDecoder()));
             case ReleaseDecoder.TEMPLATE_ID -> read(of(new ReleaseDecoder()));
             case ClientHelloDecoder.TEMPLATE_ID -> read(of(new ClientHelloDecoder()));
@@ -126,6 +132,42 @@ final class RequestDecoder extends IngressDecoder {
     private Invoke read(final InvokeWithDecoder m) {
         read(of(invokeDecoder)).readMore(m);
         return invoke;
+    }
+
+    private Borrow read(final BorrowDecoder m) {
+        borrow.sessionId = session;
+        borrow.clientId = m.clientId();
+        borrow.handle = m.handle();
+        borrow.borrowerId = m.borrowerId();
+        borrow.functionId = m.functionId();
+        borrow.stamp = m.stamp();
+        borrow.ticketsSeen = m.ticketsSeen();
+        borrow.passed = m.passed();
+        borrow.failed = m.failed();
+        borrow.busyNs = m.busyNs();
+        borrow.waiting = toInt(m.waiting());
+        borrow.wantsResponse = toBoolean(m.wantsResponse());
+        borrow.lacksLoans = toBoolean(m.lacksLoans());
+        borrow.mayWait = toBoolean(m.mayWait());
+        borrow.count = 0;
+        final BorrowDecoder.LoansDecoder group = m.loans();
+        while (group.hasNext()) {
+            read(group.next(), borrow.loans[borrow.count++]);
+        }
+        borrow.tenant = borrow.borrowerId == 0 ? text(m::getTenant) : "";
+        borrow.name = borrow.borrowerId == 0 ? text(m::getName) : "";
+        return borrow;
+    }
+
+    private void read(final BorrowDecoder.LoansDecoder m, final Borrow.Entry loan) {
+        loan.serverId = m.serverId();
+        loan.returned = m.returned();
+        loan.requests = m.requests();
+        loan.busy = m.busy();
+        loan.wanted = m.wanted();
+        loan.isNeeded = toBoolean(m.isNeeded());
+        loan.report = m.report();
+        isSound &= loan.report.value() <= ServerReport.STILL_ERRS.value();
     }
 
     private Cancel read(final CancelDecoder m) {

@@ -258,7 +258,7 @@ public final class ConcurrencyLimits {
 
     // ---- changes
 
-    /** Counts a slot of the function as granted ({@code by} is 1) or released (-1). */
+    /** Counts slots of the function as granted, or as released if {@code by} is negative. */
     void changeInFlight(final int function, final int by) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
         final int before =
@@ -267,7 +267,7 @@ public final class ConcurrencyLimits {
                         : functions.inUse(function);
         functions.add(function, FunctionTable.IN_FLIGHT, by);
         if (before == 0 || before + by == 0) {
-            state.cpu.functionActive(tenant, by);
+            state.cpu.functionActive(tenant, Integer.signum(by));
         }
         functions.addToBase(function, FunctionTable.VERSIONS_IN_FLIGHT, by);
         tenants.add(tenant, TenantTable.IN_FLIGHT, by);

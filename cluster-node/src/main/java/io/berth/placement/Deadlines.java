@@ -65,6 +65,7 @@ final class Deadlines {
                     break;
                 }
                 if (state.functions.hasServers(owner)) {
+                    core.borrowers.onTimer(owner);
                     core.servers.onTimer(owner);
                 } else {
                     core.partitions.onTimer(owner);

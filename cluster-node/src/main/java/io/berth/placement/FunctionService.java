@@ -430,6 +430,7 @@ public final class FunctionService {
                 && functions.get(function, FunctionTable.IN_FLIGHT) == 0
                 && functions.get(function, FunctionTable.EVICTIONS) == 0
                 && state.seats.firstServer(function) == NONE
+                && state.lending.first(function) == NONE
                 && state.partitions.get(function, DeploymentTable.PARTITIONS) == 0
                 && (functions.isVersion(function) || !functions.sharesLimit(function))) {
             final int base =
@@ -439,6 +440,7 @@ public final class FunctionService {
             if (functions.isPartition(function)) {
                 state.partitions.forget(function);
             }
+
             core.scheduler.forget(function);
             core.provisioned.forget(function);
             core.keepAlive.forget(function);

@@ -26,7 +26,7 @@ final class HomeRequests {
     private final InvocationTable invocations;
 
     /** The bookings on the home of the current request. */
-    private final int[] bookings = new int[ServerLimits.SLOTS];
+    private final int[] bookings = new int[ServerLimits.SEATS];
 
     private int size;
 
@@ -47,7 +47,7 @@ final class HomeRequests {
     int take(final int function, final long homeId, final int place) {
         final int home = find(function, homeId);
         if (home != NONE && state.seats.isSeat(home)) {
-            return core.servers.idleSeat(state.seats.serverOf(home), place);
+            return core.serverSlots.idleSeat(state.seats.serverOf(home), place);
         }
         return home != NONE && core.warm.serves(home) ? home : NONE;
     }
@@ -61,6 +61,10 @@ final class HomeRequests {
         final int home = find(function, homeId);
         if (home == NONE) {
             return 0;
+        }
+        if (state.seats.isSeat(home)
+                && core.serverSlots.makeRoomForCall(state.seats.serverOf(home))) {
+            return RETRY_NS;
         }
         collectBookings(home);
         for (int i = 0; i < size; i++) {
@@ -92,7 +96,7 @@ final class HomeRequests {
             collectOn(home);
             return;
         }
-        for (int number = 0; number < ServerLimits.SLOTS; number++) {
+        for (int number = 0; number < ServerLimits.SEATS; number++) {
             final int seat = state.seats.at(state.seats.serverOf(home), number);
             if (seat != NONE) {
                 collectOn(seat);

@@ -8,6 +8,7 @@ import static io.berth.placement.state.RecordTable.NONE;
 
 import io.berth.migration.LevelRule;
 import io.berth.placement.message.ClientRequests.Invoke;
+import io.berth.placement.state.BorrowerTable;
 import io.berth.placement.state.ClientTable;
 import io.berth.placement.state.ClusterIds;
 import io.berth.placement.state.ClusterTable;
@@ -31,6 +32,8 @@ final class Invocations {
     /** How long a call without mayWait waits for a booking to be recalled. */
     private static final long BRIEF_WAIT_NS = 50_000_000L;
 
+    private static final int NORMAL_PRIORITY = 1;
+
     private final PlacementCore core;
     private final PlacementState state;
     private final InvocationTable table;
@@ -49,23 +52,40 @@ final class Invocations {
                 : "a request slot has one invocation at a time";
         assert functions.get(function, FunctionTable.DELETED) == 0
                 : "a deleted function gets no calls";
-        final int invocation = table.allocate();
-        table.set(invocation, InvocationTable.CLIENT, client);
+        final int invocation = open(client, function, request.deadlineNs);
         table.set(invocation, InvocationTable.REQUEST_SLOT, slot);
-        table.set(invocation, InvocationTable.FUNCTION, function);
-        table.set(invocation, InvocationTable.QUEUED_AT_NS, state.nowNs());
-        // Even an immediately granted call needs a unique number, as it may be queued later.
-        table.set(invocation, InvocationTable.ARRIVAL_NUMBER, nextArrival());
-        table.set(invocation, InvocationTable.DEADLINE_AT_NS, state.nowNs() + request.deadlineNs);
         table.set(invocation, InvocationTable.PAYLOAD_LENGTH, request.payloadLength);
         table.set(invocation, InvocationTable.FLAGS, request.flags & ~InvokeFlags.IN_BACKGROUND);
         table.set(invocation, InvocationTable.PRIORITY, request.priority);
         table.set(invocation, InvocationTable.ZONE, request.zone);
-        table.set(invocation, InvocationTable.STATE, InvocationState.NONE.value());
         state.requestSlots.set(slot, RequestSlotTable.STATE, RequestSlotTable.OPEN);
         state.requestSlots.set(slot, RequestSlotTable.INVOCATION, invocation);
-        state.clients.add(client, ClientTable.OPEN, 1);
         core.observer.arrived(invocation);
+        return invocation;
+    }
+
+    /** Queues a ticket of the borrower (rule 76), whose front end keeps the deadline. */
+    void enqueueTicket(final int client, final int borrower, final int function) {
+        final int ticket = open(client, function, Limits.MAX_DURATION_NS);
+        table.set(ticket, InvocationTable.BORROWER, borrower);
+        table.set(ticket, InvocationTable.PRIORITY, NORMAL_PRIORITY);
+        table.set(ticket, InvocationTable.ZONE, Limits.ANY_ZONE);
+        state.lending.tickets.addLast(borrower, ticket);
+        state.borrowers.add(borrower, BorrowerTable.TICKETS, 1);
+        core.observer.arrived(ticket);
+        enqueueLast(ticket);
+    }
+
+    private int open(final int client, final int function, final long deadlineNs) {
+        final int invocation = table.allocate();
+        table.set(invocation, InvocationTable.CLIENT, client);
+        table.set(invocation, InvocationTable.FUNCTION, function);
+        table.set(invocation, InvocationTable.QUEUED_AT_NS, state.nowNs());
+        // Even an immediately granted call needs a unique number, as it may be queued later.
+        table.set(invocation, InvocationTable.ARRIVAL_NUMBER, nextArrival());
+        table.set(invocation, InvocationTable.DEADLINE_AT_NS, state.nowNs() + deadlineNs);
+        table.set(invocation, InvocationTable.STATE, InvocationState.NONE.value());
+        state.clients.add(client, ClientTable.OPEN, 1);
         return invocation;
     }
 
@@ -158,10 +178,7 @@ final class Invocations {
         if (table.get(invocation, InvocationTable.STATE) == QUEUED) {
             leaveQueue(invocation);
         }
-        final ClusterTable cell = state.cell;
-        final long counter = cell.get(ClusterTable.TOKEN_COUNTER) + 1;
-        cell.set(ClusterTable.TOKEN_COUNTER, counter);
-        final long token = ClusterIds.token(state.cellEpoch(), counter);
+        final long token = nextToken();
         final boolean isHot =
                 kind != PlacementKind.COLD
                         && state.nowNs() - state.sandboxes.get(sandbox, SandboxTable.SINCE_NS)
@@ -193,6 +210,11 @@ final class Invocations {
         if (isHot && !table.isUncalled(invocation)) {
             core.rebalancer.granted(function, worker, core.places.of(invocation));
         }
+    }
+
+    long nextToken() {
+        state.cell.add(ClusterTable.TOKEN_COUNTER, 1);
+        return ClusterIds.token(state.cellEpoch(), state.cell.get(ClusterTable.TOKEN_COUNTER));
     }
 
     private void countPlacement(final PlacementKind kind) {
@@ -464,7 +486,7 @@ final class Invocations {
             final RejectReason cause) {
         assert reason != RejectReason.NONE : "a rejection has a reason";
         final int client = table.get(invocation, InvocationTable.CLIENT);
-        if (client != NONE) {
+        if (client != NONE && !table.isTicket(invocation)) {
             core.responses.reject(
                     client,
                     table.get(invocation, InvocationTable.REQUEST_SLOT),
@@ -491,7 +513,7 @@ final class Invocations {
             finishBooking(invocation, end, Bookings.NOT_KNOWN);
             return;
         }
-        if (client != NONE) {
+        if (client != NONE && !table.isTicket(invocation)) {
             core.responses.end(
                     client,
                     table.get(invocation, InvocationTable.REQUEST_SLOT),
@@ -526,7 +548,8 @@ final class Invocations {
         close(invocation);
     }
 
-    private void close(final int invocation) {
+    /** Frees the record of an invocation, and tells nobody. */
+    void close(final int invocation) {
         assert table.isLive(invocation) : "an invocation ends once";
         core.bookings.over(invocation);
         final int client = table.get(invocation, InvocationTable.CLIENT);
@@ -534,6 +557,11 @@ final class Invocations {
         core.steps.take(1);
         if (table.get(invocation, InvocationTable.STATE) == QUEUED) {
             leaveQueue(invocation);
+        }
+        if (table.isTicket(invocation)) {
+            final int borrower = table.get(invocation, InvocationTable.BORROWER);
+            state.lending.tickets.remove(borrower, invocation);
+            state.borrowers.add(borrower, BorrowerTable.TICKETS, -1);
         }
         state.deadlines.cancel(DeadlineQueue.INVOCATION, invocation);
         table.free(invocation);

@@ -192,8 +192,10 @@ final class KeepAlive {
         if (!core.sandboxes.isStale(sandbox)) {
             final boolean isReplacedFirst =
                     sandboxes.get(sandbox, SandboxTable.POOLED) == SandboxTable.LEAVING;
+            if (!isReplacedFirst && state.seats.isSeat(sandbox)) {
+                return core.servers.keptUntilNs(sandbox, sinceNs);
+            }
             if (isReplacedFirst
-                    || state.seats.isSeat(sandbox)
                     || core.provisioned.mayBeHeld(sandbox)
                     || isBy(KeepAlivePolicy.GREEDY_DUAL)) {
                 return Long.MAX_VALUE;

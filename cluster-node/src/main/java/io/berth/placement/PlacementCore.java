@@ -56,6 +56,9 @@ public final class PlacementCore {
     final StandingBookings standing = new StandingBookings(this);
     final MassSilence silence = new MassSilence(state);
     public final Servers servers = new Servers(this);
+    final ServerSlots serverSlots = new ServerSlots(this);
+    final Loans loans = new Loans(this);
+    public final Borrowers borrowers = new Borrowers(this);
     final HomeRequests homes = new HomeRequests(this);
     final Partitions partitions = new Partitions(this);
     public PlacementObserver observer = PlacementObserver.NONE;

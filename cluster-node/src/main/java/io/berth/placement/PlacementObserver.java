@@ -48,6 +48,15 @@ public interface PlacementObserver {
     /** Called when runs totalling {@code sumNs} have finished. {@code invocation} may be -1. */
     default void ran(final int sandbox, final int invocation, final long runs, final long sumNs) {}
 
+    /** Called before a ticket ends because a slot is lent for it. */
+    default void lentFor(final int ticket) {}
+
+    /** Called when requests totalling {@code sumNs} have ended on lent slots of the function. */
+    default void ranOnLoans(final int function, final long requests, final long sumNs) {}
+
+    /** Called with a server's part of those requests. */
+    default void served(final int server, final long requests) {}
+
     /** Called with the increase in a worker's totals of booked runs. */
     default void bookedRuns(final long later, final long completed, final long failed) {}
 

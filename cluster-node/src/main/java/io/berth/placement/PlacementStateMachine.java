@@ -288,7 +288,9 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
 
     private void raiseLevel(final int featureLevel) {
         final long preferredBefore = state.preferredLabels();
+        final int before = state.level.inForce();
         state.raiseLevel(featureLevel);
+        core.servers.onLevelRaised(before);
         if (state.preferredLabels() != preferredBefore) {
             core.workerSessions.requiredLabelsChanged(0);
         }

@@ -252,6 +252,9 @@ final class QueueScheduler {
             if (function != NONE && !state.openBookings.ofTenant.isEmpty(tenant)) {
                 recallFor(tenant, function);
             }
+            if (function != NONE) {
+                core.loans.recallFor(function);
+            }
             return;
         }
         addToWork(tenant);
@@ -307,6 +310,10 @@ final class QueueScheduler {
             }
             looked++;
         }
+        if (!isGranted) {
+            core.serverSlots.supply(function);
+            core.loans.recallFor(function);
+        }
         if (functions.get(function, FunctionTable.WAITS) != NOTHING
                 || functions.get(function, FunctionTable.QUEUED) == 0) {
             return;
@@ -359,6 +366,9 @@ final class QueueScheduler {
         if (!core.limits.mayTakeSlot(function)) {
             return false;
         }
+        if (invocations.isTicket(invocation)) {
+            return core.loans.lendFor(invocation);
+        }
         final int sandbox = core.warm.take(function, core.places.of(invocation));
         if (sandbox == NONE) {
             return false;
@@ -399,6 +409,7 @@ final class QueueScheduler {
      */
     private boolean isItsTurnMissing(final int function, final boolean isItsTurn) {
         return !state.pool.isEmpty(function)
+                && !invocations.isTicket(head(function))
                 && core.limits.mayTakeSlot(function)
                 && !core.shares.reusesFreely(function)
                 && !mayTakeCapacity(function, isItsTurn);
@@ -500,9 +511,7 @@ final class QueueScheduler {
     int takeOnArrival(final int client, final int function, final Invoke request) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
         final boolean isFree =
-                functions.get(function, FunctionTable.QUEUED) == 0
-                        && core.limits.mayTakeSlot(function)
-                        && hasSlotsForAll(tenant, function)
+                isFirst(function)
                         && (core.capacity.mayTake(tenant)
                                 || core.warm.mayJoin(function)
                                 || core.shares.reusesFreely(function));
@@ -528,6 +537,13 @@ final class QueueScheduler {
             payFor(function, false);
         }
         return sandbox;
+    }
+
+    /** Returns whether the limits allow a new call a slot, and no queued call is ahead of it. */
+    boolean isFirst(final int function) {
+        return functions.get(function, FunctionTable.QUEUED) == 0
+                && core.limits.mayTakeSlot(function)
+                && hasSlotsForAll(functions.get(function, FunctionTable.TENANT), function);
     }
 
     /** Returns whether the function can take a slot without depriving an earlier queued call. */

@@ -549,6 +549,7 @@ final class Recalls {
      * bookings. If the function exceeds its limit, revokes the oldest until it no longer does.
      */
     void endUnwanted(final int ofFunction) {
+        core.loans.endUnwanted(ofFunction);
         final boolean isOff =
                 functions.get(ofFunction, FunctionTable.DELETED) == 1
                         || core.limits.isDisabled(ofFunction)

@@ -295,7 +295,8 @@ public final class RequestHandler {
         }
         final RejectReason limit = core.limits.blocking(function);
         if (limit != RejectReason.NONE) {
-            if (!core.recalls.mayServe(client, function, request.flags, limit)) {
+            if (!core.loans.recallUnder(function, limit, true)
+                    && !core.recalls.mayServe(client, function, request.flags, limit)) {
                 rejectAtLimit(client, slot, function, limit, Limits.RETRY_CONCURRENCY_NS, 0);
                 return Wait.NOT;
             }
@@ -305,6 +306,7 @@ public final class RequestHandler {
                 core.limits.spokenFor(function, (request.flags & InvokeFlags.HOLDS_CALLS) != 0);
         if (spokenFor != RejectReason.NONE
                 && !core.servers.hasPoolQueue(function)
+                && !core.loans.recallUnder(function, spokenFor, true)
                 && !core.recalls.mayServe(client, function, request.flags, spokenFor)) {
             final long waiting = state.functions.get(function, FunctionTable.QUEUED);
             rejectAtLimit(client, slot, function, spokenFor, Limits.RETRY_CONCURRENCY_NS, waiting);
@@ -390,7 +392,7 @@ public final class RequestHandler {
     }
 
     private Wait waitForServer(final int client, final int slot, final int function) {
-        if (core.servers.servingSlots(function) + core.servers.slotsInService(function, true) > 0) {
+        if (core.servers.mayServe(function)) {
             return Wait.UNTIL_DEADLINE;
         }
         core.responses.reject(

@@ -236,7 +236,7 @@ public final class Sandboxes {
         table.set(sandbox, SandboxTable.SINCE_NS, state.nowNs());
         core.limits.changeInFlight(function, 1);
         if (state.seats.isSeat(sandbox)) {
-            state.servers.set(state.seats.serverOf(sandbox), ServerTable.LAST_TOKEN, token);
+            core.servers.granted(state.seats.serverOf(sandbox), token);
         }
         if (table.isShared(sandbox)) {
             core.shared.relist(sandbox);
@@ -257,7 +257,12 @@ public final class Sandboxes {
             workers.add(table.get(sandbox, SandboxTable.WORKER), WorkerTable.BUSY, -1);
             core.loads.sandboxFreed(table.get(sandbox, SandboxTable.WORKER));
         }
-        core.limits.changeInFlight(function, -1);
+        countReleased(function, 1);
+    }
+
+    /** Counts slots of the function as free, and wakes the calls that wait for them. */
+    void countReleased(final int function, final int slots) {
+        core.limits.changeInFlight(function, -slots);
         core.keepAlive.afterRelease(function);
         core.scheduler.mark(function);
         if (functions.isPartition(function)) {

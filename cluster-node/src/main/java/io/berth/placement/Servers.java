@@ -15,13 +15,12 @@ import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.ServerAction;
 import io.berth.schemas.protocol.WorkerState;
-import io.berth.wire.ServerAddress;
 import io.berth.wire.ServerLimits;
 
 /**
- * Gives each server one seat for each of its slots (rule 72). A seat counts in every state, so a
- * server never has more calls than slots. Seats start and stop on the function's timer, and at once
- * for an operator or an offer. It also chooses the seat for each call.
+ * Keeps the servers of functions, their health and their seats (rule 72). A seat counts in every
+ * state, so a server never has more calls than slots. Seats start and stop on the function's timer,
+ * at once for an operator or an offer, and as the {@link ServerSlots queue} needs them.
  */
 public final class Servers {
     /** The pause after a failed start, and between searches for a worker. */
@@ -40,6 +39,18 @@ public final class Servers {
 
     /** Servers that can take one call in this time, all together, are worth booking. */
     private static final long BOOKED_INTERVAL_NS = 2_000_000L;
+
+    /** The seats that a server without front ends has before any call. */
+    private static final int FIRST_SEATS = 4;
+
+    /** How long an idle seat beyond the wanted ones stays. */
+    private static final long SPARE_NS = 60_000_000_000L;
+
+    /** The interval of health checks, which a server misses while it has no seat. */
+    private static final long CHECK_PAUSE_NS = 2_000_000_000L;
+
+    /** Checks take at most one part in this many of a lent slot's time. */
+    private static final int CHECK_SHARE = 20;
 
     private final PlacementCore core;
     private final PlacementState state;
@@ -85,8 +96,8 @@ public final class Servers {
     private RejectReason attach(final int function, final ChangeServer change) {
         if (!Limits.isName(change.address(), ServerLimits.ADDRESS_BYTES)
                 || change.address().indexOf(' ') >= 0
-                || Limits.utf8Length(change.check())
-                        > ServerLimits.checkBytes(change.sendsName())) {
+                || Limits.utf8Length(change.check()) > ServerLimits.CHECK_BYTES
+                || Limits.utf8Length(change.options()) > ServerLimits.OPTIONS_BYTES) {
             return RejectReason.INVALID_ARGUMENT;
         }
         final RejectReason reason = put(function, change.address(), change.slots(), 0);
@@ -95,15 +106,15 @@ public final class Servers {
             return reason;
         }
         servers.set(server, ServerTable.RESTS_UNTIL_NS, 0);
-        final int sendsName = change.sendsName() ? 1 : 0;
-        if (!servers.get(server, ServerTable.CHECK).equals(change.check())
-                || servers.get(server, ServerTable.SENDS_NAME) != sendsName) {
+        final String check =
+                change.options().isEmpty()
+                        ? change.check()
+                        : change.check() + ' ' + change.options();
+        if (!servers.get(server, ServerTable.CHECK).equals(check)) {
             // Only the command that starts a seat tells its worker these settings.
-            servers.set(server, ServerTable.CHECK, change.check());
-            servers.set(server, ServerTable.SENDS_NAME, sendsName);
-            for (int number = 0; number < ServerLimits.SLOTS; number++) {
-                dismiss(seats.at(server, number));
-            }
+            servers.set(server, ServerTable.CHECK, check);
+            dismissAll(server);
+            core.loans.follow(server, true);
         }
         tend(server, function);
         return reason;
@@ -134,7 +145,12 @@ public final class Servers {
         final int offered = offeredBy == 0 ? 0 : 1;
         final int known = find(function, address);
         if (!state.functions.hasServers(function)
-                || !Limits.isIn(slots, 1, ServerLimits.SLOTS)
+                || !Limits.isIn(
+                        slots,
+                        1,
+                        offered == 0 && hasPoolQueue(function)
+                                ? ServerLimits.SLOTS
+                                : ServerLimits.SEATS)
                 || known != NONE && servers.get(known, ServerTable.OFFERED) != offered) {
             return RejectReason.INVALID_ARGUMENT;
         }
@@ -143,7 +159,7 @@ public final class Servers {
         }
         final int server = known == NONE ? seats.addServer(function, address) : known;
         servers.set(server, ServerTable.OFFERED, offered);
-        servers.set(server, ServerTable.SLOTS, slots);
+        servers.setSlots(server, slots);
         servers.set(server, ServerTable.DETACHED, 0);
         if (offeredBy != 0) {
             servers.set(server, ServerTable.WORKER_ID, offeredBy);
@@ -160,7 +176,7 @@ public final class Servers {
         return server;
     }
 
-    private int count(final int function) {
+    int count(final int function) {
         int count = 0;
         for (int one = seats.firstServer(function); one != NONE; one = seats.nextServer(one)) {
             count++;
@@ -178,9 +194,17 @@ public final class Servers {
         }
     }
 
-    void started(final int seat) {
-        servers.set(seats.serverOf(seat), ServerTable.FAILING, 0);
-        review(seats.serverOf(seat));
+    void started(final int seat, final long durationNs) {
+        final int server = seats.serverOf(seat);
+        servers.set(server, ServerTable.FAILING, 0);
+        if (seats.isOnDemand(server)) {
+            servers.set(server, ServerTable.CHECKED, 1);
+            servers.set(server, ServerTable.SEAT_DUE_NS, 0);
+            final long tookNs = Math.min(durationNs, state.settings.startTimeoutNs());
+            servers.set(server, ServerTable.CHECK_PAUSE_NS, CHECK_SHARE * tookNs);
+            core.loans.follow(server, false);
+        }
+        review(server);
     }
 
     void failed(final int seat) {
@@ -191,6 +215,8 @@ public final class Servers {
             servers.set(server, ServerTable.WORKER_ID, 0);
         }
         servers.set(server, ServerTable.ERROR_REPORTS, 0);
+        servers.set(server, ServerTable.CHECKED, 0);
+        core.loans.follow(server, false);
         reviewResting(servers.get(server, ServerTable.FUNCTION));
     }
 
@@ -199,23 +225,115 @@ public final class Servers {
         if (!seats.isSeat(seat) || !seats.isForwarded(seat)) {
             return false;
         }
-        final int server = seats.serverOf(seat);
+        errs(seats.serverOf(seat), seat, hasRespondedWell);
+        return true;
+    }
+
+    /** Applies a report of errors. {@code seat} is -1 if it comes from a front end. */
+    void errs(final int server, final int seat, final boolean hasRespondedWell) {
         final int function = servers.get(server, ServerTable.FUNCTION);
         if (!servers.isWanted(server) || servers.isResting(server)) {
-            return true;
+            return;
         }
-        if (reportErrors(server, hasRespondedWell)) {
-            // This worker remembers the errors, so it reports the next one at once.
-            servers.set(
-                    server,
-                    ServerTable.WORKER_ID,
-                    state.workerId(state.sandboxes.get(seat, SandboxTable.WORKER)));
-            dismiss(seat);
-            tend(server, function);
-        } else {
+        if (!reportErrors(server, hasRespondedWell)) {
             reviewResting(function);
+            return;
         }
-        return true;
+        if (seat != NONE) {
+            // This worker remembers the errors, so it reports the next one at once.
+            prefer(seat);
+            dismiss(seat);
+        }
+        tend(server, function);
+    }
+
+    /** Has the server's next seats start on the worker of this one. */
+    private void prefer(final int seat) {
+        servers.set(
+                seats.serverOf(seat),
+                ServerTable.WORKER_ID,
+                state.workerId(state.sandboxes.get(seat, SandboxTable.WORKER)));
+    }
+
+    /** Lends no more slots of a server that a front end cannot reach, until a worker has. */
+    void doubt(final int server) {
+        if (servers.isServing(server)) {
+            dismissAll(server);
+            tend(server, servers.get(server, ServerTable.FUNCTION));
+        }
+    }
+
+    private void dismissAll(final int server) {
+        servers.set(server, ServerTable.CHECKED, 0);
+        for (int number = 0; number < ServerLimits.SEATS; number++) {
+            dismiss(seats.at(server, number));
+        }
+    }
+
+    /** The seats of a cluster that is upgraded show which servers are healthy. */
+    void onLevelRaised(final int before) {
+        for (int one = 0; before < ServerLimits.POOL_LEVEL && one < servers.highWater(); one++) {
+            if (servers.isLive(one) && seats.isOnDemand(one) && readySeats(one) > 0) {
+                servers.set(one, ServerTable.CHECKED, 1 - servers.get(one, ServerTable.FAILING));
+            }
+        }
+    }
+
+    private int readySeats(final int server) {
+        return servers.get(server, ServerTable.IDLE) + servers.get(server, ServerTable.BUSY);
+    }
+
+    /** Notes a grant of a seat. A server whose seats are all busy gets more ahead of need. */
+    void granted(final int server, final long token) {
+        servers.set(server, ServerTable.LAST_TOKEN, token);
+        if (seats.isOnDemand(server)
+                && servers.get(server, ServerTable.IDLE) == 0
+                && servers.room(server) > 0
+                && servers.get(server, ServerTable.SEATED) < seatsWanted(server)) {
+            review(server);
+        }
+    }
+
+    void lent(final int server) {
+        servers.set(server, ServerTable.LAST_TOKEN, core.invocations.nextToken());
+    }
+
+    /**
+     * Decides what a slot that a front end has returned is needed for, before the queue gets it.
+     */
+    void returned(final int server) {
+        if (!servers.isWanted(server)) {
+            review(server);
+        } else if (servers.get(server, ServerTable.SEATED) == 0) {
+            if (!servers.hasCheckPath(server)) {
+                pauseChecks(server); // The request has shown what a connection would.
+            }
+            if (seatsWanted(server) > 0) {
+                tend(server, servers.get(server, ServerTable.FUNCTION));
+            }
+        }
+    }
+
+    /** Stops an idle seat, so that its slot can be lent. */
+    void yieldSeat(final int seat) {
+        // This worker knows how the previous checks went.
+        prefer(seat);
+        pauseChecks(seats.serverOf(seat));
+        dismiss(seat);
+    }
+
+    private void pauseChecks(final int server) {
+        final long pauseNs =
+                Math.max(CHECK_PAUSE_NS, servers.get(server, ServerTable.CHECK_PAUSE_NS));
+        servers.set(server, ServerTable.SEAT_DUE_NS, state.nowNs() + pauseNs);
+    }
+
+    /** Returns until when an idle seat is kept, or {@link Long#MAX_VALUE}. */
+    long keptUntilNs(final int seat, final long idleSinceNs) {
+        final int server = seats.serverOf(seat);
+        return seats.isOnDemand(server) && readySeats(server) > Math.max(1, seatsWanted(server))
+                ? idleSinceNs + SPARE_NS
+                : Long.MAX_VALUE;
     }
 
     void removed(final int seat) {
@@ -237,9 +355,13 @@ public final class Servers {
         }
     }
 
-    private void review(final int server) {
+    void review(final int server) {
+        reviewAt(server, state.nowNs() + 1);
+    }
+
+    private void reviewAt(final int server, final long atNs) {
         servers.set(server, ServerTable.DUE, 1);
-        core.scheduler.wakeAt(servers.get(server, ServerTable.FUNCTION), state.nowNs() + 1);
+        core.scheduler.wakeAt(servers.get(server, ServerTable.FUNCTION), atNs);
     }
 
     /** Reviews the rests of a function that may have lost its last good server. */
@@ -256,9 +378,6 @@ public final class Servers {
     /** Brings the seats of the function's servers in line with their slots. */
     void onTimer(final int function) {
         int server = seats.firstServer(function);
-        if (server == NONE) {
-            return;
-        }
         while (server != NONE) {
             final int next = seats.nextServer(server);
             final long restsUntilNs = servers.get(server, ServerTable.RESTS_UNTIL_NS);
@@ -278,7 +397,7 @@ public final class Servers {
             review(server);
             return;
         }
-        core.steps.takeNodes(ServerLimits.SLOTS);
+        core.steps.takeNodes(ServerLimits.SEATS);
         servers.set(server, ServerTable.DUE, 0);
         if (servers.isWanted(server) && hasLostItsWorker(server)) {
             servers.set(server, ServerTable.DETACHED, 1);
@@ -287,28 +406,48 @@ public final class Servers {
         if (servers.isResting(server)) {
             core.scheduler.wakeAt(function, servers.get(server, ServerTable.RESTS_UNTIL_NS));
         }
-        final int wanted =
-                servers.isWanted(server) && !servers.isResting(server)
-                        ? servers.get(server, ServerTable.SLOTS)
-                        : 0;
+        core.loans.follow(server, false);
+        final boolean isInService = servers.isWanted(server) && !servers.isResting(server);
         // With too many seats, all retire. One that stayed would take calls beside the others.
-        final boolean hasTooMany = servers.get(server, ServerTable.SEATED) > wanted;
-        for (int number = 0; hasTooMany && number < ServerLimits.SLOTS; number++) {
+        final boolean hasTooMany =
+                isInService
+                        ? servers.room(server) < 0
+                        : servers.get(server, ServerTable.SEATED) > 0;
+        for (int number = 0; hasTooMany && number < ServerLimits.SEATS; number++) {
             if (dismiss(seats.at(server, number)) && !core.steps.areLeft()) {
                 review(server);
                 return;
             }
         }
         final int seated = servers.get(server, ServerTable.SEATED);
+        final int wanted = isInService ? seatsWanted(server) : 0;
         if (seated < wanted) {
             final long retryAtNs = startSeats(server, wanted);
             if (servers.get(server, ServerTable.SEATED) < wanted) {
-                servers.set(server, ServerTable.DUE, 1);
-                core.scheduler.wakeAt(function, retryAtNs);
+                reviewAt(server, retryAtNs);
             }
-        } else if (seated == 0 && servers.get(server, ServerTable.DETACHED) == 1) {
+        } else if (seated == 0 && isInService) {
+            reviewAt(server, servers.get(server, ServerTable.SEAT_DUE_NS));
+        } else if (seated + servers.get(server, ServerTable.LENT) == 0
+                && servers.get(server, ServerTable.DETACHED) == 1) {
+            core.loans.endAll(server);
             seats.removeServer(server);
         }
+    }
+
+    /** Returns how many seats a server in service should have, whatever waits in the queue. */
+    private int seatsWanted(final int server) {
+        if (!seats.isOnDemand(server)) {
+            return servers.slots(server);
+        }
+        if (state.lending.first(servers.get(server, ServerTable.FUNCTION)) == NONE) {
+            final int wanted = Math.max(FIRST_SEATS, 2 * servers.get(server, ServerTable.BUSY));
+            return Math.min(wanted, Math.min(servers.slots(server), ServerLimits.SEATS));
+        }
+        final boolean isPaused =
+                servers.get(server, ServerTable.CHECKED) == 1
+                        && state.nowNs() < servers.get(server, ServerTable.SEAT_DUE_NS);
+        return isPaused ? 0 : 1;
     }
 
     private boolean hasLostItsWorker(final int server) {
@@ -343,8 +482,15 @@ public final class Servers {
                 isFailing && servers.get(server, ServerTable.STARTING) > 0
                         ? NONE
                         : chooseWorker(server);
+        if (worker != NONE
+                && servers.room(server) <= 0
+                && servers.get(server, ServerTable.SEATED) == 0
+                && servers.hasCheckPath(server)) {
+            core.loans.recallOne(server);
+        }
         for (int number = 0; worker != NONE && number < wanted; number++) {
             if (seats.at(server, number) == NONE
+                    && servers.room(server) > 0
                     && servers.get(server, ServerTable.SEATED) < wanted
                     && mayHost(worker, server)) {
                 core.sandboxes.startSeat(server, number, worker);
@@ -361,6 +507,19 @@ public final class Servers {
             }
         }
         return state.nowNs() + RETRY_NS;
+    }
+
+    /** Starts one more seat in a free slot. Returns false if no worker can take it. */
+    boolean addSeat(final int server) {
+        final int worker = chooseWorker(server);
+        int number = 0;
+        while (worker != NONE && seats.at(server, number) != NONE) {
+            number++;
+        }
+        if (worker != NONE) {
+            core.sandboxes.startSeat(server, number, worker);
+        }
+        return worker != NONE;
     }
 
     private int chooseWorker(final int server) {
@@ -400,12 +559,7 @@ public final class Servers {
      */
     String codeOf(final int seat) {
         final int server = seats.serverOf(seat);
-        return seats.isForwarded(seat)
-                ? ServerAddress.codeOf(
-                        servers.get(server, ServerTable.ADDRESS),
-                        servers.get(server, ServerTable.CHECK),
-                        servers.get(server, ServerTable.SENDS_NAME) == 1)
-                : "";
+        return seats.isForwarded(seat) ? servers.code(server) : "";
     }
 
     // ---- rests
@@ -418,7 +572,7 @@ public final class Servers {
         final int reports = Math.min(before + 1, MOST_REPORTS);
         servers.set(server, ServerTable.ERROR_REPORTS, reports);
         servers.set(server, ServerTable.FAILED_AT_NS, state.nowNs());
-        if (!hasSubstitute(server, 1)) {
+        if (!hasSubstitute(server, true)) {
             return false;
         }
         final long restNs = FIRST_REST_NS << 2 * (reports - 1);
@@ -430,21 +584,21 @@ public final class Servers {
     void endRestIfDue(final int server) {
         if (servers.isResting(server)
                 && (state.nowNs() >= servers.get(server, ServerTable.RESTS_UNTIL_NS)
-                        || !hasSubstitute(server, 0))) {
+                        || !hasSubstitute(server, false))) {
             servers.set(server, ServerTable.RESTS_UNTIL_NS, 0);
         }
     }
 
-    /** Returns whether another server of the function works, with at least this many seats. */
-    private boolean hasSubstitute(final int server, final int seats) {
+    /** Returns whether another server of the function works, optionally a checked one. */
+    private boolean hasSubstitute(final int server, final boolean isChecked) {
         for (int one = state.seats.firstServer(servers.get(server, ServerTable.FUNCTION));
                 one != NONE;
                 one = state.seats.nextServer(one)) {
             core.steps.takeNodes(1);
             if (one != server
                     && works(one)
-                    && servers.get(one, ServerTable.IDLE) + servers.get(one, ServerTable.BUSY)
-                            >= seats) {
+                    && (!isChecked
+                            || readySeats(one) + servers.get(one, ServerTable.CHECKED) > 0)) {
                 return true;
             }
         }
@@ -462,55 +616,7 @@ public final class Servers {
                 && !keepsErring;
     }
 
-    // ---- the seat for the next call
-
-    /** Returns an idle seat of the server with the lowest share of busy slots, or -1. */
-    int chooseSeat(final int function, final int place) {
-        int best = NONE;
-        for (int one = seats.firstServer(function); one != NONE; one = seats.nextServer(one)) {
-            core.steps.takeNodes(1);
-            if (best == NONE || isBefore(one, seats.serverOf(best))) {
-                final int seat = idleSeat(one, place);
-                best = seat == NONE ? best : seat;
-            }
-        }
-        return best;
-    }
-
-    private boolean isBefore(final int server, final int other) {
-        final int difference =
-                servers.get(server, ServerTable.BUSY) * servers.get(other, ServerTable.SLOTS)
-                        - servers.get(other, ServerTable.BUSY)
-                                * servers.get(server, ServerTable.SLOTS);
-        return difference < 0
-                || difference == 0
-                        && servers.get(server, ServerTable.LAST_TOKEN)
-                                < servers.get(other, ServerTable.LAST_TOKEN);
-    }
-
-    /** Returns an idle seat of the server, preferably on the client's own worker, or -1. */
-    int idleSeat(final int server, final int place) {
-        final int own = Places.workerIn(place);
-        int best = NONE;
-        int number = 0;
-        for (int left = servers.get(server, ServerTable.IDLE);
-                left > 0 && number < ServerLimits.SLOTS;
-                number++) {
-            final int seat = seats.at(server, number);
-            if (seat != NONE
-                    && state.sandboxes.get(seat, SandboxTable.STATE) == SandboxTable.IDLE) {
-                left--;
-                final boolean isNearest =
-                        own == NONE || state.sandboxes.get(seat, SandboxTable.WORKER) == own;
-                if ((best == NONE || isNearest) && core.warm.serves(seat)) {
-                    best = seat;
-                    left = isNearest ? 0 : left;
-                }
-            }
-        }
-        core.steps.takeNodes(number);
-        return best;
-    }
+    // ---- the servers of a function together
 
     /**
      * Returns whether the function's placements may be bookings. Slow servers gain nothing from
@@ -530,10 +636,20 @@ public final class Servers {
                 && state.level.isAtLeast(ServerLimits.POOL_LEVEL);
     }
 
-    /** Returns the number of seats that are idle or busy. */
+    /** Returns whether a server has a call, or is not known to fail. */
+    boolean mayServe(final int function) {
+        return servingSlots(function) + slotsInService(function, true) > 0;
+    }
+
+    /** Returns the number of slots that can take a call or have one. */
     int servingSlots(final int function) {
-        return state.functions.get(function, FunctionTable.IDLE)
-                + state.functions.get(function, FunctionTable.BUSY);
+        int slots =
+                state.functions.get(function, FunctionTable.IDLE)
+                        + state.functions.get(function, FunctionTable.BUSY);
+        for (int one = seats.firstServer(function); one != NONE; one = seats.nextServer(one)) {
+            slots += servers.isServing(one) ? Math.max(0, servers.slots(one) - readySeats(one)) : 0;
+        }
+        return slots;
     }
 
     /** Returns the slots of the servers that are in service, optionally only of healthy ones. */
@@ -542,7 +658,7 @@ public final class Servers {
         for (int one = seats.firstServer(function); one != NONE; one = seats.nextServer(one)) {
             if (servers.isWanted(one)
                     && !(onlyHealthy && servers.get(one, ServerTable.FAILING) == 1)) {
-                slots += servers.get(one, ServerTable.SLOTS);
+                slots += servers.slots(one);
             }
         }
         return slots;

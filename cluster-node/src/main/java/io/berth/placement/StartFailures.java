@@ -257,9 +257,9 @@ public final class StartFailures {
     }
 
     /** Clears the failure counts of worker and function after a successful start. */
-    void succeeded(final int sandbox) {
+    void succeeded(final int sandbox, final long durationNs) {
         if (state.seats.isSeat(sandbox)) {
-            core.servers.started(sandbox);
+            core.servers.started(sandbox, durationNs);
             return;
         }
         final int worker = state.sandboxes.get(sandbox, SandboxTable.WORKER);

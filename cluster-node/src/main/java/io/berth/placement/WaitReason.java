@@ -5,6 +5,7 @@ import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.PlacementState;
+import io.berth.placement.state.TenantTable;
 import io.berth.schemas.protocol.RejectReason;
 
 /** Determines why an invocation is waiting, for deadline rejections and operator queries. */
@@ -184,6 +185,11 @@ public final class WaitReason {
                 return core.servers.servingSlots(function);
             case NO_CAPACITY:
                 return functions.get(function, FunctionTable.MEMORY_MB);
+            case QUEUE_FULL:
+                return functions.get(function, FunctionTable.QUEUED);
+            case TENANT_QUEUE_FULL:
+                return state.tenants.get(
+                        functions.get(function, FunctionTable.TENANT), TenantTable.QUEUED);
             default:
                 return core.limits.current(function, cause);
         }
@@ -204,6 +210,11 @@ public final class WaitReason {
                 return state.candidates.mostFreeMb();
             case NO_SERVER:
                 return core.servers.slotsInService(function, false);
+            case QUEUE_FULL:
+                return functions.get(function, FunctionTable.MAX_QUEUED);
+            case TENANT_QUEUE_FULL:
+                return state.tenants.get(
+                        functions.get(function, FunctionTable.TENANT), TenantTable.MAX_QUEUED);
             default:
                 return core.limits.allowed(function, cause);
         }

@@ -43,7 +43,7 @@ public final class WarmPool {
         }
         if (state.functions.hasServers(function)) {
             wasByLoad = false;
-            return core.servers.chooseSeat(function, place);
+            return core.serverSlots.chooseSeat(function, place);
         }
         final IndexList list = fullest == NONE ? state.pool : state.busy;
         final int inPlace = place == Limits.ANY_ZONE ? NONE : firstIn(list, best, place);

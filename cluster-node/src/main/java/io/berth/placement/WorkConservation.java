@@ -56,6 +56,11 @@ final class WorkConservation {
                 || isTurnOfOthers(functions.get(function, FunctionTable.TENANT))) {
             return null;
         }
+        if (state.invocations.isTicket(head)) {
+            return core.serverSlots.hasLendableSlot(function)
+                    ? "its first ticket waits though a slot is free"
+                    : null;
+        }
         if (core.warm.hasAny(function)) {
             return "its first queued call waits though one of its sandboxes is idle";
         }

@@ -119,7 +119,7 @@ public final class WorkerEventHandler {
             core.functionService.startTook(function, durationNs);
         }
         core.observer.started(sandbox, durationNs);
-        core.startFailures.succeeded(sandbox);
+        core.startFailures.succeeded(sandbox, durationNs);
         core.workerReports.started(sandbox);
         core.sandboxes.becomeIdle(sandbox);
         core.scheduler.mark(function);

@@ -3,6 +3,7 @@ package io.berth.cluster;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.BookingUseEncoder;
 import io.berth.schemas.protocol.BooleanType;
+import io.berth.schemas.protocol.BorrowEncoder;
 import io.berth.schemas.protocol.CancelEncoder;
 import io.berth.schemas.protocol.CancelInvocationEncoder;
 import io.berth.schemas.protocol.ClientGoodbyeEncoder;
@@ -243,6 +244,18 @@ final class InboundSamples {
                                 .wrapAndApplyHeader(buffer(), 0, HEADER)
                                 .clientId(1)
                                 .workerId(2)));
+
+        final BorrowEncoder borrow = new BorrowEncoder().wrapAndApplyHeader(buffer(), 0, HEADER);
+        borrow.clientId(1)
+                .handle(2)
+                .stamp(3)
+                .waiting(4)
+                .loansCount(1)
+                .next()
+                .serverId(5)
+                .returned(6)
+                .wanted(7);
+        samples.put("borrow", bytes(borrow.tenant("acme").name("f")));
 
         samples.put(
                 "setMaxPayload",

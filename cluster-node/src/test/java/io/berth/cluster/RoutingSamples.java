@@ -27,7 +27,8 @@ final class RoutingSamples {
                                 .tenant("t")
                                 .name("f")
                                 .address("http://a:80")
-                                .check("/up")));
+                                .check("/up")
+                                .options("cancel")));
         samples.put(
                 "offerServer",
                 bytes(

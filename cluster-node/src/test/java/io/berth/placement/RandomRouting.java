@@ -154,7 +154,9 @@ final class RandomRouting {
                     function,
                     random.nextBoolean() ? "http://a:80" : "w1",
                     random.nextInt(5) == 0 ? "/up" : "",
-                    state.level.isAtLeast(ServerLimits.POOL_LEVEL) && function.length() % 2 == 0);
+                    state.level.isAtLeast(ServerLimits.POOL_LEVEL) && function.length() % 2 == 0
+                            ? "host"
+                            : "");
         }
         return new OfferServer(
                 state.workers.get(worker, WorkerTable.SESSION_ID),

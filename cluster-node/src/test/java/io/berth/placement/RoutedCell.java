@@ -71,7 +71,7 @@ final class RoutedCell {
     RejectReason change(
             final ServerAction action, final String url, final int slots, final String check) {
         final RejectReason reason =
-                cell.ask(new ChangeServer(ADMIN, 1, action, slots, "acme", "f", url, check, false));
+                cell.ask(new ChangeServer(ADMIN, 1, action, slots, "acme", "f", url, check, ""));
         robots.settle();
         return reason;
     }

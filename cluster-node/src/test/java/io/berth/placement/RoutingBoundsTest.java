@@ -144,7 +144,7 @@ class RoutingBoundsTest {
                         "f",
                         "http://a:" + server,
                         check,
-                        false));
+                        ""));
     }
 
     private void settle() {
@@ -155,13 +155,13 @@ class RoutingBoundsTest {
     }
 
     @Test
-    void shouldSpreadTheSeatsOfLargeServersOverEntries() {
+    void shouldGiveLargeServersAFewSeatsUntilCallsNeedMore() {
         routed.serverFunction();
         flooded = new FloodedCell(routed);
 
         IntStream.range(0, 16).forEach(server -> change(ServerAction.ATTACH, server, ""));
         settle();
-        assertEquals(2 + 16 * ServerLimits.SLOTS, flooded.machine.sandboxes());
+        assertEquals(2 + 16 * 4, flooded.machine.sandboxes());
         change(ServerAction.ATTACH, 0, "/health");
         IntStream.range(0, 16).forEach(server -> change(ServerAction.DETACH, server, ""));
         settle();

@@ -241,7 +241,7 @@ class ServerPoolRulesTest {
     void shouldTellNewSeatsThatTheirServerGetsItsOwnName() {
         attach(A);
 
-        assertEquals(RejectReason.INVALID_ARGUMENT, attachWithName("/" + "x".repeat(126)));
+        assertEquals(RejectReason.INVALID_ARGUMENT, attachWithName("/" + "x".repeat(127)));
         assertEquals(RejectReason.NONE, attachWithName("/up"));
         routed.reload();
         routed.robots.settle();
@@ -252,6 +252,6 @@ class ServerPoolRulesTest {
 
     private RejectReason attachWithName(final String check) {
         return routed.cell.ask(
-                new ChangeServer(ADMIN, 1, ServerAction.ATTACH, 2, "acme", "f", A, check, true));
+                new ChangeServer(ADMIN, 1, ServerAction.ATTACH, 2, "acme", "f", A, check, "host"));
     }
 }

@@ -119,7 +119,7 @@ class ServerRulesTest {
         routed.attach(A, 2);
         final Said running = call();
 
-        cell.receive(new ChangeServer(ADMIN, 1, ServerAction.DRAIN, 0, "acme", "f", A, "", false));
+        cell.receive(new ChangeServer(ADMIN, 1, ServerAction.DRAIN, 0, "acme", "f", A, "", ""));
         final Said next = call();
         assertEquals(List.of(BUSY), routed.sandboxes());
         robots.complete(running);
@@ -299,7 +299,9 @@ class ServerRulesTest {
 
     @Test
     void shouldNotEvictASeatForAnotherFunction() {
-        routed.attach(A, 100); // The worker takes no more sandboxes.
+        for (int i = 0; i < 25; i++) {
+            routed.attach("http://a:" + i, 4); // In the end, the worker takes no more sandboxes.
+        }
         robots.pass(1_000);
 
         assertEquals("NO_CAPACITY", outcome(routed.call(cell.function("other"), 0)));

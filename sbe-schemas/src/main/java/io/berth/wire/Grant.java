@@ -95,4 +95,9 @@ public record Grant(
     public Grant with(final PublicKey newKey, final KeyState newState) {
         return new Grant(name, newKey, role, tenants, newState);
     }
+
+    /** Only an operator names keys, so an ordinary owner cannot pose as a front end. */
+    public boolean isFrontEnd() {
+        return role == KeyRole.OWNER && (name.equals("front-end") || name.startsWith("front-end-"));
+    }
 }

@@ -1,7 +1,5 @@
 package io.berth.wire;
 
-import java.util.List;
-
 /**
  * The payload and the result of a call that passes an HTTP request through to an attached server.
  *
@@ -31,32 +29,10 @@ public final class PassThrough {
     /** The longest head of a response, in bytes. */
     public static final int MAX_HEAD = 32 << 10;
 
-    private static final List<String> OF_A_CONNECTION =
-            List.of(
-                    "connection",
-                    "keep-alive",
-                    "proxy-connection",
-                    "proxy-authorization",
-                    "te",
-                    "trailer",
-                    "transfer-encoding",
-                    "upgrade",
-                    "expect");
-
     private PassThrough() {}
 
     public static boolean isRequest(final byte[] payload) {
         return payload.length > 0 && payload[0] == MARK;
-    }
-
-    /** Returns whether a proxy must not pass the header on (RFC 9110, 7.6.1). */
-    public static boolean isOfAConnection(final String name) {
-        for (int i = 0; i < OF_A_CONNECTION.size(); i++) {
-            if (OF_A_CONNECTION.get(i).equalsIgnoreCase(name)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** Returns the index after the empty line that ends a head, or -1 if there is none. */

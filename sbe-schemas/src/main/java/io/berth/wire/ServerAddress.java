@@ -7,17 +7,13 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Where a worker reaches an attached server (rule 72). Two spellings of one URL give equal values,
- * so that a server cannot get its slots twice.
+ * Where and how an attached server is reached (rule 72). Two spellings of one URL give equal
+ * values, so that a server cannot get its slots twice.
  *
  * @param url {@code http://HOST:PORT} or {@code https://HOST:PORT}, with an optional path.
  * @param check the path of the health check, or empty if the check only connects.
- * @param sendsName whether the header Host names the server, instead of what the caller asked for.
  */
-public record ServerAddress(String url, String check, boolean sendsName) {
-    /** Ends the code of a seat whose server gets its own name. */
-    static final String SENDS_NAME = " host";
-
+public record ServerAddress(String url, String check, ServerOptions options) {
     /** Includes the no-break spaces and byte order marks that come with copied text. */
     private static final Pattern SEPARATORS =
             Pattern.compile("[,\\s\\p{Z}\\p{Cf}]+|;(?=https?:|\\s|$)");
@@ -29,10 +25,10 @@ public record ServerAddress(String url, String check, boolean sendsName) {
         url = normalized(url.strip());
         check = check.strip();
         check = check.isEmpty() || check.startsWith("/") ? check : '/' + check;
-        if (check.length() > ServerLimits.checkBytes(sendsName) || !check.matches("[!-~]*")) {
+        if (check.length() > ServerLimits.CHECK_BYTES || !check.matches("[!-~]*")) {
             throw new IllegalArgumentException(
                     "a health check must be a path such as /health, of at most "
-                            + ServerLimits.checkBytes(sendsName)
+                            + ServerLimits.CHECK_BYTES
                             + " ASCII characters without spaces");
         }
         if (check.contains("://")) {
@@ -41,20 +37,16 @@ public record ServerAddress(String url, String check, boolean sendsName) {
         }
     }
 
-    /** Creates the address of a server that gets the caller's header Host. */
+    /** Creates the address of a server with the default options. */
     public ServerAddress(final String url, final String check) {
-        this(url, check, false);
+        this(url, check, ServerOptions.DEFAULTS);
     }
 
-    /** Returns the code of a seat's StartSandbox. */
-    public static String codeOf(final String url, final String check, final boolean sendsName) {
-        return url + ' ' + check + (sendsName ? SENDS_NAME : "");
-    }
-
-    /** Reads the code of a seat's StartSandbox. */
+    /** Reads the code of a seat or a loan: the URL, the check and the options, between spaces. */
     public static ServerAddress ofCode(final String code) {
-        final String[] words = code.split(" ", -1);
-        return new ServerAddress(words[0], words[1], words.length > 2);
+        final String[] words = code.split(" ", 3);
+        return new ServerAddress(
+                words[0], words[1], ServerOptions.parse(words.length > 2 ? words[2] : ""));
     }
 
     /**

@@ -5,11 +5,14 @@ public final class ServerLimits {
     /** The feature level from which functions have servers, sticky keys and tenant IDs. */
     public static final int LEVEL = 5;
 
-    /** The feature level from which their queues keep their order, and erring servers rest. */
+    /** The feature level from which queues keep their order, servers rest, and slots are lent. */
     public static final int POOL_LEVEL = 6;
 
-    /** The most slots of one server. */
-    public static final int SLOTS = 256;
+    /** The most slots of an attached server. */
+    public static final int SLOTS = 10_000;
+
+    /** The most seats of one server, and so the most calls that workers pass to it at once. */
+    public static final int SEATS = 256;
 
     public static final int PER_FUNCTION = 128;
     public static final int PER_CLUSTER = 4_096;
@@ -20,13 +23,11 @@ public final class ServerLimits {
     /** The longest path of a health check, in bytes. */
     public static final int CHECK_BYTES = 127;
 
-    private ServerLimits() {}
+    /** The longest text of a server's options, in bytes. */
+    public static final int OPTIONS_BYTES = 255;
 
-    /**
-     * Returns the longest path of a health check that fits into a seat's code with the other
-     * settings.
-     */
-    public static int checkBytes(final boolean sendsName) {
-        return CHECK_BYTES - (sendsName ? ServerAddress.SENDS_NAME.length() : 0);
-    }
+    /** The most pairs of a front end and a function that borrow slots (rule 76). */
+    public static final int BORROWERS = 8_192;
+
+    private ServerLimits() {}
 }

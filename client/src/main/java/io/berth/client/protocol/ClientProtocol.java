@@ -12,6 +12,7 @@ import io.berth.schemas.protocol.HelloRejectedDecoder;
 import io.berth.schemas.protocol.HoldCallsDecoder;
 import io.berth.schemas.protocol.HomesDecoder;
 import io.berth.schemas.protocol.LeaderPulseDecoder;
+import io.berth.schemas.protocol.LoanDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.NotKnownDecoder;
 import io.berth.schemas.protocol.PlacedDecoder;
@@ -70,6 +71,12 @@ public final class ClientProtocol {
     private final HomesDecoder homes = new HomesDecoder();
     private final Endpoints endpoints = new Endpoints();
 
+    private final LoanDecoder loan = new LoanDecoder();
+    private final LoanProtocol.Session sessionOfLoans = new SessionOfLoans();
+
+    /** Null unless the client borrows slots. */
+    private LoanProtocol loans;
+
     private long malformed;
 
     /** {@code entropy} supplies the nonces and the jitter's seed, so a simulation can fix both. */
@@ -86,6 +93,11 @@ public final class ClientProtocol {
 
         backlogs = new Backlogs(core, completer, booked);
         queue = new CallQueue(core, sender, completer, responses, booked, hold, backlogs);
+    }
+
+    /** Lets the protocol of loans use this client's session. */
+    public void attach(final LoanProtocol borrowing) {
+        loans = borrowing;
     }
 
     // ---- calls
@@ -207,6 +219,7 @@ public final class ClientProtocol {
             if (core.session.isReady() && nowNs >= core.session.resyncAtNs) {
                 core.session.resyncAtNs = Alarm.NEVER;
                 sender.resyncAll(nowNs);
+                resyncLoans(nowNs);
                 names.doubtAliases(nowNs, 0);
             }
             names.poll(nowNs);
@@ -219,6 +232,7 @@ public final class ClientProtocol {
         }
         work += core.downloads.poll(nowNs, queue) + core.uploads.poll(nowNs, queue);
         work += core.leader.poll(nowNs) + core.standing.poll(nowNs, sender);
+        work += loans == null ? 0 : loans.poll(nowNs, sessionOfLoans);
         return work + backlogs.poll(nowNs) + queue.startQueued(nowNs) + core.reports.poll(nowNs);
     }
 
@@ -226,7 +240,13 @@ public final class ClientProtocol {
     public long nextWakeNs() {
         return sender.isStuck() || !acks.isEmpty() || goodbyePending || backlogs.hasWork()
                 ? Long.MIN_VALUE
-                : core.nextWakeNs();
+                : Math.min(core.nextWakeNs(), loans == null ? Alarm.NEVER : loans.nextWakeNs());
+    }
+
+    private void resyncLoans(final long nowNs) {
+        if (loans != null) {
+            loans.resync(nowNs);
+        }
     }
 
     /**
@@ -236,6 +256,9 @@ public final class ClientProtocol {
     public void close(final long nowNs) {
         if (core.session.state == ClientSession.State.CLOSED) {
             return;
+        }
+        if (loans != null) {
+            loans.close(nowNs, sessionOfLoans);
         }
         final boolean wasReady = core.session.isReady();
         core.session.state = ClientSession.State.CLOSED;
@@ -410,6 +433,12 @@ public final class ClientProtocol {
                 booked.keys.onHomes(nowNs, homes.wrapAndApplyHeader(buffer, offset, header));
                 queue.startQueued(nowNs);
             }
+            case LoanDecoder.TEMPLATE_ID -> {
+                loan.wrapAndApplyHeader(buffer, offset, header);
+                if (accept(nowNs, loan.term(), loan.egressNumber()) && loans != null) {
+                    loans.onLoan(nowNs, loan);
+                }
+            }
             case WorkerSilentDecoder.TEMPLATE_ID -> queue.silent.onConfirmed(nowNs, header);
             case LeaderPulseDecoder.TEMPLATE_ID -> core.leader.onPulse(nowNs, header);
             case HoldCallsDecoder.TEMPLATE_ID ->
@@ -464,6 +493,7 @@ public final class ClientProtocol {
         }
         core.session.onWelcome(nowNs, message);
         core.leader.onWelcome();
+        resyncLoans(nowNs);
         names.doubtAliases(nowNs, 0);
         core.session.resyncAtNs = Alarm.NEVER;
         if (!sameClient) {
@@ -557,7 +587,7 @@ public final class ClientProtocol {
         return accepted;
     }
 
-    private EndReason refusal(final InvokeRequest request) {
+    private EndReason sessionRefusal() {
         if (core.session.state == ClientSession.State.CLOSED) {
             return EndReason.CLIENT_CLOSED;
         }
@@ -567,6 +597,13 @@ public final class ClientProtocol {
         if (core.session.unconnected == EndReason.NOT_ALLOWED
                 || core.session.clientId == 0 && core.session.unconnected != EndReason.NONE) {
             return core.session.unconnected;
+        }
+        return EndReason.NONE;
+    }
+
+    private EndReason refusal(final InvokeRequest request) {
+        if (sessionRefusal() != EndReason.NONE) {
+            return sessionRefusal();
         }
         if (request.payloadLength() > MAX_PAYLOAD_LENGTH) {
             return EndReason.PAYLOAD_TOO_LARGE;
@@ -587,5 +624,31 @@ public final class ClientProtocol {
     private boolean sayGoodbye() {
         goodbye.wrapAndApplyHeader(core.buffer, 0, core.header).clientId(core.session.clientId);
         return core.tell(goodbye.encodedLength());
+    }
+
+    private final class SessionOfLoans implements LoanProtocol.Session {
+        @Override
+        public long clientId() {
+            return core.session.isReady() ? core.session.clientId : 0;
+        }
+
+        @Override
+        public int featureLevel() {
+            return core.session.featureLevel;
+        }
+
+        @Override
+        public EndReason obstacle() {
+            final EndReason refusal = sessionRefusal();
+            return refusal == EndReason.NONE && core.session.isAway
+                    ? EndReason.UNAVAILABLE
+                    : refusal;
+        }
+
+        @Override
+        public boolean send(
+                final DirectBuffer message, final int length, final boolean isQuestion) {
+            return core.output.sendToBalancer(message, length, isQuestion);
+        }
     }
 }

@@ -39,7 +39,7 @@ final class ClientSession {
     long highestToken;
     long cellEpoch;
     long clientGraceNs;
-    private int featureLevel;
+    int featureLevel;
     EndReason refusal = EndReason.NONE;
 
     /** Why there is no session, or NONE if the reason is unknown. */

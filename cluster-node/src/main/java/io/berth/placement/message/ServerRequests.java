@@ -20,15 +20,15 @@ public final class ServerRequests {
             String name,
             String address,
             String check,
-            boolean sendsName)
+            String options)
             implements IngressMessage {
         @Override
         public void apply(final long timestampNs, final LogEntries log) {
             final StateDigest digest = log.begin(285, timestampNs);
             digest.add(sessionId).add(correlationId).add(action.value()).add(slots);
             digest.add(tenant).add(name).add(address).add(check);
-            if (sendsName) {
-                digest.add(1);
+            if (!options.isEmpty()) {
+                digest.add(options);
             }
             if (!log.core.epochs.refuses(sessionId, correlationId)) {
                 log.core.operators.answer(

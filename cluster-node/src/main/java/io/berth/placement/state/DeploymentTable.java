@@ -94,6 +94,9 @@ public final class DeploymentTable extends RecordTable {
     /** Number of calls that wait in the partitions of the function and its versions. */
     public static final IntColumn PARTITIONS_QUEUED = ROW.bits(21);
 
+    static final IntColumn BORROWER_HEAD = ROW.index();
+    static final IntColumn BORROWER_TAIL = ROW.index();
+
     DeploymentTable() {
         super(ROW);
     }

@@ -14,7 +14,8 @@ final class IndexRebuilder {
         if (!areLabelsKnown(state)
                 || !state.versions.rebuild()
                 || !state.partitions.rebuild()
-                || !state.seats.rebuild()) {
+                || !state.seats.rebuild()
+                || !state.lending.rebuild()) {
             return false;
         }
         rebuildNames(state);

@@ -6,6 +6,8 @@ import io.berth.schemas.snapshot.BookingsEncoder;
 import io.berth.schemas.snapshot.InvocationLoadsEncoder;
 import io.berth.schemas.snapshot.InvocationsEncoder;
 import io.berth.schemas.snapshot.StandingBookingsEncoder;
+import io.berth.schemas.snapshot.TicketsEncoder;
+import io.berth.wire.ServerLimits;
 
 /** Open invocations. */
 public final class InvocationTable extends RecordTable {
@@ -169,6 +171,16 @@ public final class InvocationTable extends RecordTable {
     /** 1 if the booking is lasting and has not been used lately. */
     public static final IntColumn RESTING = ROW.bits("resting", 1);
 
+    static {
+        ROW.sinceLevel(ServerLimits.POOL_LEVEL, new TicketsEncoder());
+    }
+
+    /** Index of the borrower if the invocation is a ticket (rule 76), else -1. */
+    public static final IntColumn BORROWER = ROW.index("borrower");
+
+    static final IntColumn TICKET_PREVIOUS = ROW.index("ticketPrevious");
+    static final IntColumn TICKET_NEXT = ROW.index("ticketNext");
+
     public InvocationTable() {
         super(ROW);
     }
@@ -184,5 +196,10 @@ public final class InvocationTable extends RecordTable {
 
     public boolean isUncalled(final int invocation) {
         return get(invocation, STANDING) == UNCALLED;
+    }
+
+    /** Returns whether the invocation waits for a slot to be lent. It then has no request slot. */
+    public boolean isTicket(final int invocation) {
+        return get(invocation, BORROWER) != NONE;
     }
 }

@@ -38,12 +38,15 @@ public final class PlacementState {
     public final AliasTable aliases = new AliasTable();
 
     public final ServerTable servers = new ServerTable();
+    public final BorrowerTable borrowers = new BorrowerTable();
+    public final LoanTable loans = new LoanTable();
 
     /** Tables that are empty and excluded from digests before {@link LevelRule#VERSIONS}. */
     final List<RecordTable> secondTables = List.of(deployments, aliases);
 
     /** Those tables, and the ones that later feature levels have added. */
-    public final List<RecordTable> laterTables = List.of(deployments, aliases, servers);
+    public final List<RecordTable> laterTables =
+            List.of(deployments, aliases, servers, borrowers, loans);
 
     /** Tables whose records are allocated and freed, in digest and snapshot order. */
     public final List<RecordTable> tables =
@@ -113,6 +116,7 @@ public final class PlacementState {
     public final PartitionIndex partitions = new PartitionIndex(this);
     public final PartitionGates gates = new PartitionGates(this);
     public final Seats seats = new Seats(this);
+    public final BorrowerIndex lending = new BorrowerIndex(this);
     public final IndexList workerSandboxes =
             new IndexList(
                     workers,
@@ -241,8 +245,11 @@ public final class PlacementState {
 
     /** Returns those of the {@link #laterTables} that digests cover at the level in force. */
     public List<RecordTable> laterTablesInForce() {
-        if (level.has(LevelRule.SERVERS)) {
+        if (level.isAtLeast(ServerLimits.POOL_LEVEL)) {
             return laterTables;
+        }
+        if (level.has(LevelRule.SERVERS)) {
+            return laterTables.subList(0, laterTables.indexOf(borrowers));
         }
         return level.has(LevelRule.VERSIONS) ? secondTables : List.of();
     }
@@ -263,6 +270,8 @@ public final class PlacementState {
         deployments.bound(newSettings.maxFunctions());
         aliases.bound(newSettings.maxFunctions());
         servers.bound(ServerLimits.PER_CLUSTER);
+        borrowers.bound(ServerLimits.BORROWERS);
+        loans.bound(ServerLimits.BORROWERS * ServerLimits.PER_FUNCTION);
         workers.bound(newSettings.maxWorkers());
         sandboxes.bound(newSettings.maxSandboxes());
         clients.bound(newSettings.maxClients());
@@ -329,6 +338,10 @@ public final class PlacementState {
 
     public long serverId(final int server) {
         return servers.idOf(server, cellEpoch());
+    }
+
+    public long borrowerId(final int borrower) {
+        return borrowers.idOf(borrower, cellEpoch());
     }
 
     public long sandboxId(final int sandbox) {

@@ -63,12 +63,20 @@ public final class Seats {
 
     /** Returns the server of a seat. */
     public int serverOf(final int sandbox) {
-        return places.get(sandbox) / ServerLimits.SLOTS;
+        return places.get(sandbox) / ServerLimits.SEATS;
     }
 
     /** Returns whether the sandbox is a seat of a server that runs outside its worker. */
     public boolean isForwarded(final int sandbox) {
         return isSeat(sandbox) && servers.get(serverOf(sandbox), ServerTable.OFFERED) == 0;
+    }
+
+    /**
+     * Returns whether the server has only the seats that it needs, instead of one for each slot.
+     */
+    public boolean isOnDemand(final int server) {
+        return servers.get(server, ServerTable.OFFERED) == 0
+                && state.level.isAtLeast(ServerLimits.POOL_LEVEL);
     }
 
     /** Returns the seat with this number, or -1. */
@@ -80,12 +88,12 @@ public final class Seats {
     public void add(final int server, final int number, final int sandbox) {
         servers.set(server, ServerTable.SEATS[number], sandbox + 1);
         servers.add(server, ServerTable.SEATED, 1);
-        places.put(sandbox, server * ServerLimits.SLOTS + number);
+        places.put(sandbox, server * ServerLimits.SEATS + number);
     }
 
     public void remove(final int sandbox) {
         final int server = serverOf(sandbox);
-        servers.set(server, ServerTable.SEATS[places.remove(sandbox) % ServerLimits.SLOTS], 0);
+        servers.set(server, ServerTable.SEATS[places.remove(sandbox) % ServerLimits.SEATS], 0);
         servers.add(server, ServerTable.SEATED, -1);
     }
 
@@ -119,7 +127,7 @@ public final class Seats {
 
     private boolean restore(final int server) {
         final int function = servers.get(server, ServerTable.FUNCTION);
-        for (int number = 0; number < ServerLimits.SLOTS; number++) {
+        for (int number = 0; number < ServerLimits.SEATS; number++) {
             final int sandbox = at(server, number);
             if (sandbox != NONE) {
                 if (isSeat(sandbox) || !isOf(sandbox, function)) {
@@ -163,7 +171,7 @@ public final class Seats {
     private int check(final int server, final int function) {
         final int[] byState = new int[SandboxTable.STUCK + 1];
         int seats = 0;
-        for (int number = 0; number < ServerLimits.SLOTS; number++) {
+        for (int number = 0; number < ServerLimits.SEATS; number++) {
             final int sandbox = at(server, number);
             if (sandbox != NONE) {
                 StateInvariants.holds(
@@ -178,7 +186,8 @@ public final class Seats {
         for (int one = SandboxTable.STARTING; one <= SandboxTable.BUSY; one++) {
             StateInvariants.equal("count of seats", servers, server, counterOf(one), byState[one]);
         }
-        final int wanted = servers.isWanted(server) ? servers.get(server, ServerTable.SLOTS) : 0;
+        final int fewest = isOnDemand(server) ? 1 : servers.slots(server);
+        final int wanted = servers.isWanted(server) ? fewest : 0;
         StateInvariants.holds(
                 seats >= wanted
                         || (servers.get(server, ServerTable.DUE) == 1 || servers.isResting(server))

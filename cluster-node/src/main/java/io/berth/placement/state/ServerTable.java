@@ -6,6 +6,9 @@ import io.berth.wire.ServerLimits;
 
 /** The servers of functions (rule 72). */
 public final class ServerTable extends RecordTable {
+    /** Wide enough for {@link ServerLimits#SLOTS}. */
+    static final int SLOT_BITS = 14;
+
     private static final RowLayout ROW = new RowLayout(new ServerEncoder());
 
     /** Index of its function. */
@@ -14,8 +17,8 @@ public final class ServerTable extends RecordTable {
     static final IntColumn PREVIOUS = ROW.index("previous");
     static final IntColumn NEXT = ROW.index("next");
 
-    /** Number of calls that it takes at once. */
-    public static final IntColumn SLOTS = ROW.bits("slots", 9);
+    /** Its {@link #slots}, but at most {@link ServerLimits#SEATS}. */
+    private static final IntColumn SEAT_SLOTS = ROW.bits("slots", 9);
 
     /** 1 if the server is a worker that has offered itself, 0 if an operator has attached it. */
     public static final IntColumn OFFERED = ROW.bits("offered", 1);
@@ -41,12 +44,12 @@ public final class ServerTable extends RecordTable {
     public static final LongColumn LAST_TOKEN = ROW.word("lastToken");
 
     /** For each slot, the index of its sandbox plus 1, or 0. */
-    static final IntColumn[] SEATS = ROW.bits("seats", RowLayout.INDEX_BITS, ServerLimits.SLOTS);
+    static final IntColumn[] SEATS = ROW.bits("seats", RowLayout.INDEX_BITS, ServerLimits.SEATS);
 
     /** The URL, or the name of the worker that has offered it. */
     public static final TextColumn ADDRESS = ROW.text("address");
 
-    /** The path of the health check, or empty. */
+    /** The path of the health check, which may be empty. Any options follow after a space. */
     public static final TextColumn CHECK = ROW.text("check");
 
     static {
@@ -70,8 +73,26 @@ public final class ServerTable extends RecordTable {
     /** Reports of errors since its last good response or failed start. */
     public static final IntColumn ERROR_REPORTS = ROW.bits("errorReports", 3);
 
-    /** 1 if the header Host of its requests names the server. */
-    public static final IntColumn SENDS_NAME = ROW.bits("sendsName", 1);
+    private static final IntColumn MORE_SLOTS = ROW.bits("moreSlots", SLOT_BITS);
+
+    /** 1 if a seat has started since the last doubt of its health. */
+    public static final IntColumn CHECKED = ROW.bits("isChecked", 1);
+
+    /** How long it may be without a seat, and so without a health check, while it is lent. */
+    public static final LongColumn CHECK_PAUSE_NS = ROW.word("checkPauseNs");
+
+    /** Cluster time from which it needs a seat again. */
+    public static final LongColumn SEAT_DUE_NS = ROW.word("seatDueNs");
+
+    static {
+        ROW.derived();
+    }
+
+    /** Number of slots that front ends hold (rule 76). */
+    public static final IntColumn LENT = ROW.bits(SLOT_BITS);
+
+    /** Number of lent slots that had a request when they were last reported. */
+    public static final IntColumn LENT_BUSY = ROW.bits(SLOT_BITS);
 
     ServerTable() {
         super(ROW);
@@ -84,5 +105,34 @@ public final class ServerTable extends RecordTable {
     /** Returns whether the server is in service: neither drained nor detached. */
     public boolean isWanted(final int server) {
         return get(server, DRAINED) + get(server, DETACHED) == 0;
+    }
+
+    /** Returns the number of requests that the server takes at once. */
+    public int slots(final int server) {
+        return get(server, SEAT_SLOTS) + get(server, MORE_SLOTS);
+    }
+
+    public void setSlots(final int server, final int slots) {
+        set(server, SEAT_SLOTS, Math.min(slots, ServerLimits.SEATS));
+        set(server, MORE_SLOTS, slots - get(server, SEAT_SLOTS));
+    }
+
+    /** Returns the slots that are neither seats nor lent, which is negative after shrinking. */
+    public int room(final int server) {
+        return slots(server) - get(server, SEATED) - get(server, LENT);
+    }
+
+    /** Returns whether the server is in service, and its health is beyond doubt. */
+    public boolean isServing(final int server) {
+        return isWanted(server) && !isResting(server) && get(server, CHECKED) == 1;
+    }
+
+    public boolean hasCheckPath(final int server) {
+        return get(server, CHECK).startsWith("/");
+    }
+
+    /** Returns what tells a worker or a front end where and how the server is reached. */
+    public String code(final int server) {
+        return get(server, ADDRESS) + ' ' + get(server, CHECK);
     }
 }

@@ -78,6 +78,7 @@ public final class StateInvariants {
         state.versions.check();
         state.partitions.check();
         state.seats.check();
+        state.lending.check();
         new WorkerInvariants(state).check();
         checkInvocations();
         checkClients();
@@ -181,7 +182,12 @@ public final class StateInvariants {
         }
         for (int f = 0; f < functions.highWater(); f++) {
             if (functions.isLive(f)) {
-                equal("inFlight of function", functions, f, FunctionTable.IN_FLIGHT, counts[0][f]);
+                equal(
+                        "inFlight of function",
+                        functions,
+                        f,
+                        FunctionTable.IN_FLIGHT,
+                        counts[0][f] + state.lending.lent(f));
                 equal(
                         "starting sandboxes of function",
                         functions,
@@ -384,7 +390,9 @@ public final class StateInvariants {
                     "a placed invocation is not its slot's holder",
                     i);
         }
-        if (client != NONE) {
+        if (invocations.isTicket(i)) {
+            holds(clients.isLive(client), "a ticket's client no longer exists", i);
+        } else if (client != NONE) {
             final int slot = invocations.get(i, InvocationTable.REQUEST_SLOT);
             holds(clients.isLive(client), "an invocation's client no longer exists", i);
             holds(
@@ -422,6 +430,12 @@ public final class StateInvariants {
                         "a request slot refers to another client's invocation",
                         slot);
                 open++;
+            }
+        }
+        for (int b = 0; b < state.borrowers.highWater(); b++) {
+            final int ticket = state.borrowers.isLive(b) ? state.lending.tickets.first(b) : NONE;
+            if (ticket != NONE && invocations.get(ticket, InvocationTable.CLIENT) == c) {
+                open += state.borrowers.get(b, BorrowerTable.TICKETS);
             }
         }
         equal("open requests of client", clients, c, ClientTable.OPEN, open);

@@ -15,6 +15,7 @@ import io.berth.schemas.snapshot.SharedSlotsEncoder;
 import io.berth.schemas.snapshot.SnapshotEndEncoder;
 import io.berth.schemas.snapshot.SnapshotHeaderEncoder;
 import io.berth.wire.RecordFields;
+import io.berth.wire.ServerLimits;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -82,6 +83,9 @@ public final class StateSnapshotWriter {
             writeColumnsOf(level);
             if (level == LevelRule.SERVERS.level()) {
                 write(state.servers);
+            } else if (level == ServerLimits.POOL_LEVEL) {
+                write(state.borrowers);
+                write(state.loans);
             }
         }
         writeEnd();

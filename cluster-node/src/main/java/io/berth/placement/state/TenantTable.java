@@ -169,6 +169,13 @@ public final class TenantTable extends RecordTable {
     /** The labels that all its functions require: the bit of {@link MicroVms#LABEL}, or none. */
     public static final LongColumn LABELS = ROW.word("labels");
 
+    static {
+        ROW.derived();
+    }
+
+    static final IntColumn BORROWER_HEAD = ROW.index();
+    static final IntColumn BORROWER_TAIL = ROW.index();
+
     private static final int WORD_DIGITS = 16;
 
     TenantTable() {

@@ -255,6 +255,8 @@ public final class CallJournal {
         }
         if (client != RecordTable.NONE) {
             note.clientId = state.clientId(client);
+        }
+        if (slot != RecordTable.NONE) {
             note.requestSlot = slot - state.clients.get(client, ClientTable.SLOT_BASE);
             note.sequence = state.requestSlots.get(slot, RequestSlotTable.SEQUENCE);
         }
@@ -544,7 +546,33 @@ public final class CallJournal {
             if (invocation != RecordTable.NONE) {
                 noteOf(invocation).runNs = sumNs / runs;
             }
-            final Tally tally = tallies.called(functionIdOf(sandbox));
+            countRuns(functionIdOf(sandbox), runs, sumNs);
+        }
+
+        @Override
+        public void lentFor(final int ticket) {
+            final CallNote note = noteOf(ticket);
+            final Tally tally = tallies.find(note.functionId);
+            if (leads) {
+                totals.waits.add(1, state.nowNs() - note.arrivedNs);
+                if (tally != null) {
+                    tally.waitNs += state.nowNs() - note.arrivedNs;
+                }
+            }
+        }
+
+        @Override
+        public void ranOnLoans(final int function, final long requests, final long sumNs) {
+            countRuns(state.functionId(function), requests, sumNs);
+        }
+
+        @Override
+        public void served(final int server, final long requests) {
+            servers.served(server, requests);
+        }
+
+        private void countRuns(final long functionId, final long runs, final long sumNs) {
+            final Tally tally = tallies.called(functionId);
             if (leads) {
                 totals.runs.add(runs, sumNs);
                 if (tally != null) {

@@ -1,6 +1,8 @@
 package io.berth.placement.view;
 
+import io.berth.wire.ServerOptions;
 import java.util.Locale;
+import java.util.Objects;
 
 /**
  * One server of a function (rule 72), as commands, metrics and the console show it.
@@ -8,10 +10,11 @@ import java.util.Locale;
  * @param name that of the worker that has offered itself, or else {@code server-N}.
  * @param address the URL, or the name if there is none or the reader may not know it.
  * @param check the path of the health check, or empty if the check only connects.
- * @param sendsName whether the header Host of its requests names the server.
+ * @param options as {@link ServerOptions#text} writes them; null from a node of release 0.5.
  * @param detached whether the server is forgotten as soon as it is empty.
  * @param ready slots that can take a call or have one.
- * @param busy slots that a call or a booking holds, or a call of a dead worker may still hold.
+ * @param busy slots that a call, a request or a booking holds, or a call of a dead worker may still
+ *     hold.
  * @param calls those that have ended, as far as this node has seen them.
  * @param failedAgoMs the time since a seat last failed to start or errors were reported, or -1.
  * @param problem why it failed, or empty if this node does not know.
@@ -22,7 +25,7 @@ public record ServerStatus(
         String name,
         String address,
         String check,
-        boolean sendsName,
+        String options,
         boolean offered,
         boolean detached,
         State state,
@@ -32,6 +35,10 @@ public record ServerStatus(
         long calls,
         long failedAgoMs,
         String problem) {
+    public ServerOptions settings() {
+        return ServerOptions.parse(Objects.toString(options, ""));
+    }
+
     /** Whether a server gets calls. Only a healthy one does. */
     public enum State {
         /** No worker has checked it yet. */

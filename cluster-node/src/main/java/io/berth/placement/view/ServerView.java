@@ -77,12 +77,20 @@ public final class ServerView {
     private ServerStatus statusOf(final int server, final boolean isForOperator) {
         int ready = 0;
         int busy = 0;
+        // Seats that start or stop on a connected worker, between a loan and a call.
+        int passing = 0;
         int left = servers.get(server, ServerTable.SEATED);
-        for (int number = 0; left > 0 && number < ServerLimits.SLOTS; number++) {
+        for (int number = 0; left > 0 && number < ServerLimits.SEATS; number++) {
             final int seat = state.seats.at(server, number);
             if (seat != NONE) {
                 left--;
                 final int is = state.sandboxes.get(seat, SandboxTable.STATE);
+                passing +=
+                        (is == SandboxTable.STARTING || is == SandboxTable.STOPPING)
+                                        && state.isConnected(
+                                                state.sandboxes.get(seat, SandboxTable.WORKER))
+                                ? 1
+                                : 0;
                 final boolean serves = is == SandboxTable.IDLE || is == SandboxTable.BUSY;
                 ready += serves && state.sandboxes.get(seat, SandboxTable.RETIRING) == 0 ? 1 : 0;
                 busy +=
@@ -93,6 +101,13 @@ public final class ServerView {
                                 : 0;
             }
         }
+        final int lent = servers.get(server, ServerTable.LENT);
+        busy += servers.get(server, ServerTable.LENT_BUSY);
+        ready += servers.isServing(server) ? Math.max(0, servers.room(server) + lent) + passing : 0;
+        final String[] settings =
+                isForOperator
+                        ? servers.get(server, ServerTable.CHECK).split(" ", 2)
+                        : new String[] {""};
         final String address = servers.get(server, ServerTable.ADDRESS);
         final String name = isOffered(server) ? address : nameOfAttached(server);
         final long failedAtNs = servers.get(server, ServerTable.FAILED_AT_NS);
@@ -101,13 +116,13 @@ public final class ServerView {
                 functionOf(server),
                 name,
                 isForOperator ? address : name,
-                isForOperator ? servers.get(server, ServerTable.CHECK) : "",
-                servers.get(server, ServerTable.SENDS_NAME) == 1,
+                settings[0],
+                settings.length > 1 ? settings[1] : "",
                 isOffered(server),
                 servers.get(server, ServerTable.DETACHED) == 1,
                 stateOf(server, ready),
-                servers.get(server, ServerTable.SLOTS),
-                ready,
+                servers.slots(server),
+                Math.min(ready, servers.slots(server)),
                 busy,
                 historyOf(server).calls,
                 failedAtNs == 0 ? -1 : (state.nowNs() - failedAtNs) / NS_PER_MS,
@@ -120,7 +135,10 @@ public final class ServerView {
             return State.FAILING;
         }
         if (!servers.isWanted(server) || worker != NONE && !state.isInUse(worker)) {
-            return servers.get(server, ServerTable.SEATED) > 0 ? State.DRAINING : State.DRAINED;
+            return servers.get(server, ServerTable.SEATED) + servers.get(server, ServerTable.LENT)
+                            > 0
+                    ? State.DRAINING
+                    : State.DRAINED;
         }
         if (servers.get(server, ServerTable.FAILING) == 1) {
             return State.FAILING;
@@ -182,8 +200,12 @@ public final class ServerView {
 
     void ran(final int sandbox, final long runs) {
         if (state.seats.isSeat(sandbox)) {
-            historyOf(state.seats.serverOf(sandbox)).calls += runs;
+            served(state.seats.serverOf(sandbox), runs);
         }
+    }
+
+    void served(final int server, final long calls) {
+        historyOf(server).calls += calls;
     }
 
     /** Notes a worker's {@link StartProblemText} for the server that it is about. */

@@ -47,7 +47,7 @@ public final class StateWalk {
         for (int i = 0; i < table.highWater(); i++) {
             if (table.isLive(i)) {
                 final int client = table.get(i, InvocationTable.CLIENT);
-                final boolean isOwned = client != NONE;
+                final boolean isOwned = client != NONE && !table.isTicket(i);
                 visitor.onInvocation(
                         state.invocationId(i),
                         InvocationState.get((short) table.get(i, InvocationTable.STATE)),

@@ -15,7 +15,6 @@ import io.berth.ops.cli.ExpiryConverter;
 import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.local.LocalFrontEnds;
 import io.berth.ops.output.TextTable;
-import io.berth.registry.access.FrontEndState;
 import io.berth.registry.keys.KeyExpiries;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.tls.ClusterTls;
@@ -357,7 +356,7 @@ final class KeyPairCommands {
             final Grant grant = before.current(name);
             if (replaced
                     || grant == null
-                    || grant.role() != KeyRole.WORKER && !FrontEndState.isFrontEnd(grant)) {
+                    || grant.role() != KeyRole.WORKER && !grant.isFrontEnd()) {
                 return Optional.empty();
             }
             // A local cluster's processes share one disk with its CA.

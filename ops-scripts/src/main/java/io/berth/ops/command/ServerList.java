@@ -12,6 +12,7 @@ import io.berth.ops.output.TextTable;
 import io.berth.placement.view.ServerStatus;
 import io.berth.placement.view.ServerStatus.State;
 import io.berth.text.PlainText;
+import io.berth.wire.ServerOptions;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
@@ -177,9 +178,21 @@ final class ServerList {
         map.put("busy", server.busy());
         map.put("calls", server.calls());
         map.put("healthCheck", server.check().isEmpty() ? null : server.check());
-        map.put("hostHeader", server.sendsName() ? "server" : "caller");
+        final ServerOptions options = server.settings();
+        map.put("hostHeader", options.sendsName() ? "server" : "caller");
+        map.put("cancel", options.cancels());
+        map.put("http2", options.usesHttp2());
+        map.put("healthHost", options.checkHost().isEmpty() ? null : options.checkHost());
+        map.put("healthTimeoutMs", millisOrNull(options.checkTimeout()));
+        map.put("idleTimeoutMs", millisOrNull(options.idleTimeout()));
+        map.put("queueTimeoutMs", millisOrNull(options.queueTimeout()));
+        map.put("keepAliveMs", millisOrNull(options.keepAlive()));
         map.put("failedAgoMs", server.failedAgoMs() < 0 ? null : server.failedAgoMs());
         map.put("problem", server.problem().isEmpty() ? null : server.problem());
         return map;
+    }
+
+    private static Long millisOrNull(final Duration setting) {
+        return setting.isZero() ? null : setting.toMillis();
     }
 }

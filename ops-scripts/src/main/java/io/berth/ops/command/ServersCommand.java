@@ -24,6 +24,7 @@ import io.berth.schemas.protocol.WorkerState;
 import io.berth.text.PlainText;
 import io.berth.wire.ServerAddress;
 import io.berth.wire.ServerLimits;
+import io.berth.wire.ServerOptions;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -188,7 +189,7 @@ public final class ServersCommand {
             if (server.state() == State.PENDING) {
                 return server.address()
                         + " gets no calls yet, because no worker has checked it: it needs an active worker"
-                        + " of this release with the function's labels, see 'berth workers list'";
+                        + " of this release with the function's labels and below berth.worker.max.sandboxes, see 'berth workers list'";
             }
             return server.address()
                     + " gets no calls until its health check passes"
@@ -231,13 +232,15 @@ public final class ServersCommand {
                 index = "1..*",
                 arity = "1..*",
                 paramLabel = "URL",
-                description = "The servers as workers reach them, such as http://10.0.0.5:8000.")
+                description =
+                        "The servers as front ends and workers reach them, such as http://10.0.0.5:8000.")
         private List<String> urls;
 
         @Option(
                 names = "--slots",
                 paramLabel = "N",
-                description = "Requests that each server takes at once, 1 to 256 (new servers: 1).")
+                description =
+                        "Requests that each server takes at once, 1 to 10000 (new servers: 1).")
         private Integer slots;
 
         @Option(
@@ -247,12 +250,7 @@ public final class ServersCommand {
                         "The path that the health check requests. With '', the check only connects (new servers: '').")
         private String health;
 
-        @Option(
-                names = "--host-header",
-                paramLabel = "caller|server",
-                description =
-                        "Whether the header Host of a route's request stays the caller's, or names the server (new servers: caller).")
-        private HostHeader hostHeader;
+        @Mixin private ServerSettings settings;
 
         @Option(
                 names = "--allow-duplicate",
@@ -262,11 +260,6 @@ public final class ServersCommand {
 
         @Mixin private TimeoutOption timeout;
         @Mixin private HealthWait wait;
-
-        enum HostHeader {
-            CALLER,
-            SERVER
-        }
 
         @Override
         void check() {
@@ -283,7 +276,7 @@ public final class ServersCommand {
                             new ServerAddress(
                                     urls.get(0),
                                     Objects.toString(health, ""),
-                                    hostHeader == HostHeader.SERVER));
+                                    settings.laidOn(ServerOptions.DEFAULTS)));
         }
 
         private static List<String> urlsIn(final List<String> arguments) {
@@ -301,8 +294,13 @@ public final class ServersCommand {
                 new ServerList(cell, "", "")
                         .refuseDuplicates(function.tenant(), function.name(), urls);
             }
-            if (hostHeader == HostHeader.SERVER) {
-                cell.requireLevel(ServerLimits.POOL_LEVEL, "--host-header server");
+            if (!settings.laidOn(ServerOptions.DEFAULTS).equals(ServerOptions.DEFAULTS)) {
+                cell.requireLevel(
+                        ServerLimits.POOL_LEVEL,
+                        "an option besides --slots, --health and --timeout");
+            }
+            if (slots != null && slots > ServerLimits.SEATS) {
+                cell.requireLevel(ServerLimits.POOL_LEVEL, "--slots above " + ServerLimits.SEATS);
             }
             provide(cell, timeout, true);
             for (final String url : urls) {
@@ -314,9 +312,9 @@ public final class ServersCommand {
                                 health != null
                                         ? health
                                         : before.map(ServerStatus::check).orElse(""),
-                                hostHeader != null
-                                        ? hostHeader == HostHeader.SERVER
-                                        : before.map(ServerStatus::sendsName).orElse(false));
+                                settings.laidOn(
+                                        before.map(ServerStatus::settings)
+                                                .orElse(ServerOptions.DEFAULTS)));
                 final int count = slots != null ? slots : before.map(ServerStatus::slots).orElse(1);
                 require(
                         "attach",

@@ -136,7 +136,7 @@ final class RoutingOperator {
                                 function,
                                 SimulatedServers.urlOf(function, 0),
                                 "",
-                                false));
+                                ""));
     }
 
     /** Attaches, resizes, drains or detaches a server, or deploys one of the functions. */
@@ -166,7 +166,7 @@ final class RoutingOperator {
                                     function,
                                     address,
                                     act.perMille(850) ? "" : "/health",
-                                    false));
+                                    ""));
         }
     }
 }

@@ -83,6 +83,7 @@ class LayersTest {
             requests      BASE
             images        BASE code-store requests
             http-routes   BASE
+            http-client   BASE
             event-client  BASE client
             invoker       BASE client
             templates     BASE code-store images event-client http-routes
@@ -95,9 +96,9 @@ class LayersTest {
             cluster-node  BASE code-store authority
             registry      BASE client code-store http-routes catalog authority cluster-node
             node          BASE code-store catalog authority cluster-node registry images requests
-            worker        BASE client function-api
+            worker        BASE client function-api http-client
             runtimes      BASE client code-store event-client function-api isolation worker images requests
-            front-end     BASE client code-store http-routes catalog invoker
+            front-end     BASE client code-store http-routes http-client catalog invoker
             api           BASE client code-store event-client http-routes catalog invoker
             api           front-end templates deployments images functions requests
             event-store   BASE client code-store event-client catalog invoker authority cluster-node

@@ -8,6 +8,7 @@ import io.berth.client.warmup.CallWarmUp;
 import io.berth.concurrent.Await;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.config.ConfigurationException;
+import io.berth.config.IngressEndpoints;
 import io.berth.config.ProcessProperties;
 import io.berth.control.AnyNode;
 import io.berth.control.CertificateRequest;
@@ -41,6 +42,7 @@ import io.berth.front.lookup.OutageLog;
 import io.berth.front.page.DetailsRoute;
 import io.berth.front.page.HttpPage;
 import io.berth.front.page.PageRoutes;
+import io.berth.front.proxy.Proxy;
 import io.berth.front.tls.ClusterCertificates;
 import io.berth.front.tls.HttpsCertificates;
 import io.berth.front.trace.SpanSender;
@@ -109,6 +111,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     private final FunctionDirectory directory;
     private final FrontExtension.Platform platform;
     private final RecursionGuard invoker;
+    private final Proxy proxy;
     private final HttpServer server;
     private final CallWarmUp warmUp;
     private final HealthRoutes health;
@@ -172,6 +175,9 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                         .start(
                                 new FrontExtension.Parts(
                                         catalog, directory, invoker, cell::anyNode, log));
+        proxy =
+                new Proxy(
+                        cell.calls().borrowing(), settings.calls(), isOnWorkersHost(process), log);
         routes = routes(notes);
         server = new HttpServer(routes, gate(), settings.limits(), log, process.loops());
         configureServer();
@@ -191,6 +197,12 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                     new RotationWatch(
                             nodes(), "", settings.keyFile(), certificates::hasOutdated, log);
         }
+    }
+
+    private boolean isOnWorkersHost(final SharedProcess process) {
+        return process.worker() != null
+                || IngressEndpoints.addresses(settings.ingress()).stream()
+                        .allMatch(node -> Proxy.isLoopback(node.replaceAll("[\\[\\]]|:\\d+$", "")));
     }
 
     private void configureServer() {
@@ -264,7 +276,8 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                 spans == null ? Tracer.OFF : new Tracer(settings.tracing(), spans::add);
         new InvokeRoutes(invoker, streams, settings.calls(), catalog::has, tracer)
                 .addTo(routes, platform.events());
-        final HttpCalls calls = new HttpCalls(invoker, streams, settings.calls(), notes, tracer);
+        final HttpCalls calls =
+                new HttpCalls(invoker, streams, settings.calls(), notes, tracer).through(proxy);
         final UrlRoutes urls = new UrlRoutes(directory.urls(), calls);
         urls.addTo(routes);
         new HostRoutes(
@@ -532,7 +545,12 @@ public final class FrontEnd implements Monitored, AutoCloseable {
             log.accept("fails /ready, and keeps serving for " + FrontEndSettings.DRAIN_NOTICE);
             care.pause(TimeUnit.NANOSECONDS.toMillis(settings.drainNoticeNs()));
         }
-        if (!server.drain(settings.drainNs())) {
+        final long endNs = System.nanoTime() + settings.drainNs();
+        // A server may still work for a caller who has left, and its slot can be returned only
+        // then.
+        if (!server.drain(settings.drainNs())
+                || !Await.until(
+                        Duration.ofNanos(Math.max(0, endNs - System.nanoTime())), proxy::isIdle)) {
             log.accept("cancelling the calls that did not finish within " + FrontEndSettings.DRAIN);
         }
         platform.close();
@@ -542,6 +560,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         certificates.close();
         feed.close();
         warmUp.close();
+        proxy.close();
         secondClient.close();
         cell.close();
         server.drain(LAST_ANSWERS_NS);

@@ -33,10 +33,10 @@ final class ServedFunction implements HandlerSource.Code {
                             + function
                             + "'");
         }
-        if (slots < 1 || slots > ServerLimits.SLOTS) {
+        if (slots < 1 || slots > ServerLimits.SEATS) {
             throw new IllegalArgumentException(
                     "a server has 1 to "
-                            + ServerLimits.SLOTS
+                            + ServerLimits.SEATS
                             + " slots for a function, not "
                             + slots);
         }

@@ -45,7 +45,7 @@ public record LiveRouting(List<LiveServer> servers, Map<Long, Partition> partiti
         final ServerTable servers = state.servers;
         final List<Long> seats = new ArrayList<>();
         for (int i = 0;
-                i < ServerLimits.SLOTS && seats.size() < servers.get(server, ServerTable.SEATED);
+                i < ServerLimits.SEATS && seats.size() < servers.get(server, ServerTable.SEATED);
                 i++) {
             if (state.seats.at(server, i) != NONE) {
                 seats.add(state.sandboxId(state.seats.at(server, i)));
@@ -54,7 +54,7 @@ public record LiveRouting(List<LiveServer> servers, Map<Long, Partition> partiti
         return new LiveServer(
                 state.functionId(servers.get(server, ServerTable.FUNCTION)),
                 servers.get(server, ServerTable.ADDRESS),
-                servers.get(server, ServerTable.SLOTS),
+                servers.slots(server),
                 servers.get(server, ServerTable.OFFERED) == 1,
                 servers.isWanted(server),
                 seats);

@@ -3,9 +3,10 @@ package io.berth.front.access;
 import io.berth.config.ConfigurationException;
 import io.berth.config.TextFile;
 import io.berth.tls.PemFile;
+import io.berth.upstream.Http2Tls;
+import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
@@ -143,7 +144,12 @@ public final class ServerCertificate implements ServedCertificate {
         try {
             return new Loaded(
                     texts,
-                    SslContextBuilder.forServer(key, chain).sslProvider(SslProvider.JDK).build(),
+                    SslContextBuilder.forServer(key, chain)
+                            .applicationProtocolConfig(
+                                    Http2Tls.offering(
+                                            ApplicationProtocolNames.HTTP_2,
+                                            ApplicationProtocolNames.HTTP_1_1))
+                            .build(),
                     chain.get(0),
                     namesIn(chain.get(0), DNS_NAME));
         } catch (final SSLException | IllegalArgumentException ex) {

@@ -39,13 +39,28 @@ public final class Gateway {
         if (site.cors().preflight(head, path) != null) {
             return site.tenant();
         }
-        final Authorizer authorizer = match(head, site, path).route().authorizer();
+        final HttpRoute route = match(head, site, path).route();
+        final Authorizer authorizer = route.authorizer();
+        if (streams(head, site, path, route)) {
+            head.allowStreamedBody();
+        }
         return UrlRoutes.tenantToCharge(
                 head,
                 site.tenant(),
                 authorizer instanceof Authorizer.Public
                         || authorizer instanceof Authorizer.Lambda
                         || authorizer instanceof Authorizer.Jwt);
+    }
+
+    /** A signature covers the body, and a method may be overridden in it. */
+    private static boolean streams(
+            final Request head,
+            final ServedSite site,
+            final RequestPath path,
+            final HttpRoute route) {
+        return route.format() == PayloadFormat.HTTP
+                && !(route.authorizer() instanceof Authorizer.Iam)
+                && !MethodOverrides.mayReadBody(head, site.routes(), path, route);
     }
 
     private static RouteTree.Match match(
@@ -91,6 +106,9 @@ public final class Gateway {
                     "A router that takes {proxy+} for the whole path would serve a protected route: request that route, or give this route's parameter another name");
         }
         MethodOverrides.check(request, site.routes(), path, route);
+        if (!request.hasWholeBody() && !streams(request, site, path, route)) {
+            throw GatewayErrors.of(503, "The route has just changed: send the request again");
+        }
         final Caller signer =
                 route.authorizer() instanceof Authorizer.Iam
                         ? UrlRoutes.signerOf(request, site.tenant())

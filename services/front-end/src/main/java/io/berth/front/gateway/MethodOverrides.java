@@ -3,6 +3,7 @@ package io.berth.front.gateway;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.berth.front.http.Request;
+import io.berth.routes.Authorizer;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.RequestPath;
 import io.berth.routes.RouteTree;
@@ -45,19 +46,42 @@ final class MethodOverrides {
         if (routes.isPublic()) {
             return;
         }
-        final Predicate<String> isGuarded =
-                method ->
-                        routes.isAmbiguous(method, path, route)
-                                || routes.isProtectedWithoutPrefix(method, path, route);
-        final boolean readsParameters =
-                isPost(request)
-                        && routes.hasOtherAuthorizerThan(route)
-                        && HttpRoute.METHODS.stream().anyMatch(isGuarded);
-        if (namesAny(request, readsParameters, isGuarded)) {
+        final Predicate<String> isGuarded = guarded(routes, path, route);
+        if (namesAny(request, readsParameters(request, routes, route, isGuarded), isGuarded)) {
             throw GatewayErrors.of(
                     400,
                     "The request overrides its method with that of a protected route: send it with that method");
         }
+    }
+
+    private static Predicate<String> guarded(
+            final RouteTree routes, final RequestPath path, final HttpRoute route) {
+        return method ->
+                routes.isAmbiguous(method, path, route)
+                        || routes.isProtectedWithoutPrefix(method, path, route);
+    }
+
+    private static boolean readsParameters(
+            final Request request,
+            final RouteTree routes,
+            final HttpRoute route,
+            final Predicate<String> isGuarded) {
+        return isPost(request)
+                && routes.hasOtherAuthorizerThan(route)
+                && HttpRoute.METHODS.stream().anyMatch(isGuarded);
+    }
+
+    /** Returns whether either check may need all of the request's body. */
+    static boolean mayReadBody(
+            final Request head,
+            final RouteTree routes,
+            final RequestPath path,
+            final HttpRoute route) {
+        return !routes.isPublic()
+                && (readsParameters(head, routes, route, guarded(routes, path, route))
+                        || isPost(head)
+                                && route.authorizer() instanceof final Authorizer.Lambda lambda
+                                && lambda.style() != Authorizer.Style.SIMPLE);
     }
 
     /** Refuses a request that overrides its method with one that its policy does not allow. */

@@ -102,10 +102,7 @@ public final class HostRoutes {
                         content -> {
                             if (content instanceof final HostContent.OfUrl url) {
                                 head.countUnder(url.routeName());
-                                return UrlRoutes.tenantToCharge(
-                                        head,
-                                        url.url().function().tenant(),
-                                        url.settings().isPublic());
+                                return UrlRoutes.tenantToCharge(head, url.url(), url.settings());
                             }
                             return Gateway.tenantToCharge(
                                     head, ((HostContent.OfSite) content).site());

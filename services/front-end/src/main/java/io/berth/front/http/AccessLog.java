@@ -73,7 +73,8 @@ public final class AccessLog implements AutoCloseable {
             int responseBytes,
             long tookNs,
             String requestId,
-            String userAgent) {}
+            String userAgent,
+            PassRecord passed) {}
 
     /**
      * Creates the log, and throws if the file can't be written.
@@ -111,13 +112,16 @@ public final class AccessLog implements AutoCloseable {
                         response.status(),
                         shorten(response.headers().get("x-amzn-ErrorType")),
                         request.body().length,
-                        response.chunks() == null ? response.body().length : -1,
+                        response.chunks() == null && !response.isPassed()
+                                ? response.body().length
+                                : -1,
                         tookNs,
                         // An event has an ID of its own, but a function must not choose one.
                         request.route().isOpen()
                                 ? request.id()
                                 : response.headers().get(Response.REQUEST_ID, request.id()),
-                        shorten(request.header(HttpHeaderNames.USER_AGENT)));
+                        shorten(request.header(HttpHeaderNames.USER_AGENT)),
+                        request.passed());
         if (!waiting.offer(entry)) {
             dropped.increment();
         }
@@ -187,29 +191,45 @@ public final class AccessLog implements AutoCloseable {
     private static ObjectNode toJson(final Entry entry) {
         final Caller caller = entry.caller;
         final String tenant = caller == null ? entry.urlTenant : caller.tenant();
-        return Json.object()
-                .put("time", Instant.ofEpochMilli(entry.timeMs).toString())
-                .put("source", entry.source)
-                .put("scheme", entry.hasTls ? "https" : "http")
-                .put("tenant", tenant.isEmpty() ? null : tenant)
-                .put(
-                        "accessKey",
-                        caller == null || caller.accessKeyId().isEmpty()
-                                ? null
-                                : caller.accessKeyId())
-                .put("host", entry.host == null ? null : HostNames.withoutSecret(entry.host))
-                .put("method", entry.method)
-                .put("path", URL_ID.matcher(entry.path).replaceFirst("$1-"))
-                .put("status", entry.status)
-                .put("error", entry.error)
-                .put("requestBytes", entry.requestBytes)
-                .put(
-                        "responseBytes",
-                        entry.responseBytes < 0 ? null : Integer.valueOf(entry.responseBytes))
-                .put("durationUs", entry.tookNs / 1_000)
-                .put("requestId", entry.requestId)
-                .put("userAgent", entry.userAgent)
-                .removeNulls();
+        final ObjectNode line =
+                Json.object()
+                        .put("time", Instant.ofEpochMilli(entry.timeMs).toString())
+                        .put("source", entry.source)
+                        .put("scheme", entry.hasTls ? "https" : "http")
+                        .put("tenant", tenant.isEmpty() ? null : tenant)
+                        .put(
+                                "accessKey",
+                                caller == null || caller.accessKeyId().isEmpty()
+                                        ? null
+                                        : caller.accessKeyId())
+                        .put(
+                                "host",
+                                entry.host == null ? null : HostNames.withoutSecret(entry.host))
+                        .put("method", entry.method)
+                        .put("path", URL_ID.matcher(entry.path).replaceFirst("$1-"))
+                        .put("status", entry.status)
+                        .put("error", entry.error)
+                        .put("requestBytes", entry.requestBytes)
+                        .put(
+                                "responseBytes",
+                                entry.responseBytes < 0
+                                        ? null
+                                        : Integer.valueOf(entry.responseBytes))
+                        .put("durationUs", entry.tookNs / 1_000)
+                        .put("requestId", entry.requestId)
+                        .put("userAgent", entry.userAgent);
+        final PassRecord passed = entry.passed;
+        if (passed != null) {
+            line.put("requestBytes", passed.requestBytes)
+                    .put(
+                            "responseBytes",
+                            entry.responseBytes < 0 ? passed.responseBytes : entry.responseBytes)
+                    .put("queueUs", passed.queuedNs / 1_000)
+                    .put("totalUs", Math.max(passed.totalNs, entry.tookNs) / 1_000)
+                    .put("server", passed.server)
+                    .put("reason", shorten(passed.reason));
+        }
+        return line.removeNulls();
     }
 
     public void collect(final Samples samples) {

@@ -37,7 +37,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Serves routes over HTTP/1.1. */
+/** Serves routes over HTTP/1.1 and HTTP/2. */
 public final class HttpServer implements AutoCloseable {
     /** The number of event loop threads: one per two CPUs, from 1 to 4. */
     public static final int THREADS =

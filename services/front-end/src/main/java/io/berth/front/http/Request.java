@@ -21,7 +21,7 @@ import java.util.function.ObjLongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** An HTTP request with its fully buffered body. Not thread-safe. */
+/** An HTTP request with its body, or with the beginning of a streamed one. Not thread-safe. */
 public final class Request {
     public static final AsciiString SDK_INVOCATION_ID = AsciiString.cached("amz-sdk-invocation-id");
     public static final AsciiString TRACE_ID = AsciiString.cached("X-Amzn-Trace-Id");
@@ -53,7 +53,10 @@ public final class Request {
     private byte[] body = NOTHING;
     private Upload upload;
     private Caller caller;
-    private Invocation.CallerWatch peerWatch = () -> false;
+    private Exchange exchange;
+    private boolean mayStreamBody;
+    private boolean hasWholeBody = true;
+    private PassRecord passed;
     private String chargedTenant = TenantShares.NO_TENANT;
     private ObjLongConsumer<Response> responseListener;
     private RouteName routeName;
@@ -175,9 +178,32 @@ public final class Request {
         return body;
     }
 
-    void body(final Upload whole) {
-        upload = whole;
-        body = whole.whole();
+    void body(final Upload read, final boolean isWhole) {
+        upload = read;
+        body = read.whole();
+        hasWholeBody = isWhole;
+    }
+
+    /** Stops counting the body's memory, because the handler has responded. */
+    void releaseBody() {
+        upload.release();
+    }
+
+    /**
+     * Lets the handler begin before all of the body has arrived. Only an admission check may call
+     * this.
+     */
+    public void allowStreamedBody() {
+        mayStreamBody = true;
+    }
+
+    /** Returns whether {@link #body} is all of the body. */
+    public boolean hasWholeBody() {
+        return hasWholeBody;
+    }
+
+    boolean mayStreamBody() {
+        return mayStreamBody;
     }
 
     /** Reserves memory for a copy of the body until the response; throws a 429 if none is free. */
@@ -317,15 +343,27 @@ public final class Request {
 
     /** Returns a watch that cancels nothing, because the client may retry to get the result. */
     public Invocation.CallerWatch passiveWatch() {
-        return peerWatch::hasLeft;
+        return exchange == null ? () -> false : exchange::hasLeft;
     }
 
-    /** Returns a watch that cancels a call when the client closes its side of the connection. */
-    public Invocation.CallerWatch cancellingWatch() {
-        return peerWatch;
+    /**
+     * Returns the exchange, which also cancels a call when the client closes its side of the
+     * connection.
+     */
+    public Exchange exchange() {
+        return exchange;
     }
 
-    void peerWatch(final Invocation.CallerWatch watch) {
-        peerWatch = watch;
+    void exchange(final Exchange ofConnection) {
+        exchange = ofConnection;
+    }
+
+    /** Returns what became of a request that the front end sent to a server itself, or null. */
+    PassRecord passed() {
+        return passed;
+    }
+
+    public void passed(final PassRecord record) {
+        passed = record;
     }
 }

@@ -62,6 +62,12 @@ final class RequestRouter {
         if (request.routeName() != null) {
             counter.count(request, response.status(), tookNs);
         }
+        if (!response.isPassed()) {
+            log(request, response, tookNs);
+        }
+    }
+
+    void log(final Request request, final Response response, final long tookNs) {
         if (accessLog != null) {
             accessLog.add(request, response, tookNs);
         }
@@ -136,20 +142,15 @@ final class RequestRouter {
     }
 
     /**
-     * Runs the request's handler, then releases the upload and the request's slot in the account.
+     * Runs the request's handler, then releases the request's slot in the account.
      *
      * @param answer called once, on any thread; it must release the response body's memory.
      */
-    void dispatch(
-            final Request request,
-            final Upload upload,
-            final Account account,
-            final Consumer<Response> answer) {
-        request.body(upload);
+    void dispatch(final Request request, final Account account, final Consumer<Response> answer) {
         start(request)
                 .whenComplete(
                         (response, failure) -> {
-                            upload.release();
+                            request.releaseBody();
                             account.requests().release(1);
                             answer.accept(
                                     withRoom(

@@ -15,7 +15,8 @@ public final class Response {
     private static final Pattern POSITIVE = Pattern.compile("[1-9]\\d{0,17}");
 
     private final int status;
-    private final HttpHeaders headers = new DefaultHttpHeaders();
+    private final HttpHeaders headers;
+    private final boolean isPassed;
     private final byte[] body;
     private Chunks chunks;
 
@@ -24,9 +25,27 @@ public final class Response {
         this.status = status;
         this.body = body;
         this.chunks = chunks;
+        headers = new DefaultHttpHeaders();
+        isPassed = false;
         if (contentType != null) {
             headers.set(HttpHeaderNames.CONTENT_TYPE, contentType);
         }
+    }
+
+    private Response(final int status, final HttpHeaders headers) {
+        this.status = status;
+        this.headers = headers;
+        body = NOTHING;
+        isPassed = true;
+    }
+
+    /** Creates the head of a server's response, whose body a {@link Passage} writes. */
+    public static Response passed(final int status, final HttpHeaders headers) {
+        return new Response(status, headers);
+    }
+
+    boolean isPassed() {
+        return isPassed;
     }
 
     /** Creates a response. A null {@code contentType} omits the Content-Type header. */

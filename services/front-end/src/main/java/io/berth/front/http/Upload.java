@@ -8,17 +8,30 @@ final class Upload {
     private final Account account;
     private final Endpoint route;
     private final int maxLength;
-    private final int expected;
+    private final long announced;
+    private int expected;
     private byte[] bytes = {};
     private int length;
     private int reserved;
     private int copied;
 
-    /** {@code announced} is the request's Content-Length, or -1 if it has none. */
-    Upload(final Account account, final Endpoint route, final long announced) {
+    /**
+     * @param announced the request's Content-Length, or -1 if it has none.
+     * @param first how much of a streamed body is buffered, or 0 if all of it is.
+     */
+    Upload(final Account account, final Endpoint route, final long announced, final int first) {
         this.account = account;
         this.route = route;
+        this.announced = announced;
         maxLength = route.maxBody();
+        expected = (int) Math.min(announced < 0 ? maxLength : announced, first);
+        if (first == 0) {
+            checkAnnounced();
+        }
+    }
+
+    /** Prepares for all of the body, or throws if that is too large. */
+    void checkAnnounced() {
         check(announced);
         expected = announced < 0 ? maxLength : (int) announced;
     }
@@ -37,7 +50,9 @@ final class Upload {
             final int grown = (int) Math.max(needed, Math.min(expected, 4L * reserved));
             reserve(reserved, grown);
             reserved = grown;
-            bytes = Arrays.copyOf(bytes, grown);
+        }
+        if (needed > bytes.length) {
+            bytes = Arrays.copyOf(bytes, reserved);
         }
         part.readBytes(bytes, length, needed - length);
         length = needed;

@@ -49,6 +49,24 @@ record CallFacts(
                 result.message());
     }
 
+    /** Describes a request that the front end has sent to a server itself. */
+    static CallFacts passed(
+            final long askedNs, final long sentNs, final long endedNs, final String failure) {
+        return new CallFacts(
+                askedNs,
+                sentNs,
+                endedNs,
+                endedNs - sentNs,
+                ClientEnd.RAN,
+                EndReason.NONE,
+                PlacementKind.WARM,
+                0,
+                0,
+                0,
+                failure == null ? "" : "Server.ConnectionLost",
+                failure == null ? "" : "the server sent no whole response");
+    }
+
     boolean hasRun() {
         return end != ClientEnd.NOT_RUN;
     }

@@ -86,6 +86,20 @@ public final class CallTrace implements Invocation.Trace {
         countDown();
     }
 
+    /**
+     * Notes that the front end itself sends the request to a server. {@link #onServed} must follow.
+     */
+    public synchronized void onPassed(final long askedNs, final long sentNs) {
+        pending++;
+        facts = CallFacts.passed(askedNs, sentNs, sentNs, null);
+    }
+
+    /** {@code failure} is null if the server has sent a whole response. */
+    public synchronized void onServed(final long servedNs, final String failure) {
+        facts = CallFacts.passed(facts.sentNs(), facts.waitedUntilNs(), servedNs, failure);
+        countDown();
+    }
+
     synchronized void onResponse(final Response response, final long requestNs) {
         status = response.status();
         arrivedNs = requestNs;

@@ -19,6 +19,8 @@ import io.berth.front.invoke.HttpInvocation;
 import io.berth.front.invoke.Outcomes;
 import io.berth.front.invoke.StreamedResult;
 import io.berth.front.invoke.Streams;
+import io.berth.front.proxy.Proxy;
+import io.berth.front.proxy.ProxyErrors;
 import io.berth.front.trace.CallTrace;
 import io.berth.front.trace.Tracer;
 import io.berth.invoker.Invocation;
@@ -26,7 +28,6 @@ import io.berth.invoker.Invoker;
 import io.berth.wire.PassThrough;
 import io.berth.wire.PayloadLimits;
 import io.berth.wire.TraceHeader;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -35,9 +36,6 @@ import java.util.function.Supplier;
 
 /** Calls functions with the events of HTTP requests, and turns their results into responses. */
 public final class HttpCalls {
-    /** The status that nginx logs for a caller who has left. A 5xx status would raise alerts. */
-    private static final int CLIENT_CLOSED = 499;
-
     /**
      * Larger results are parsed in a thread pool, so as not to stall the cluster client's thread.
      */
@@ -48,6 +46,10 @@ public final class HttpCalls {
     private final InvokeOptions options;
     private final CallNotes notes;
     private final Tracer tracer;
+
+    /** Null if only workers send requests to servers. */
+    private Proxy proxy;
+
     private final TenantPool forLarge = new TenantPool("berth-front-url-results", 2);
 
     public HttpCalls(
@@ -61,6 +63,12 @@ public final class HttpCalls {
         this.options = options;
         this.notes = notes;
         this.tracer = tracer;
+    }
+
+    /** Lets the front end send requests to servers itself. Call this before the first request. */
+    public HttpCalls through(final Proxy direct) {
+        proxy = direct;
+        return this;
     }
 
     /**
@@ -102,18 +110,36 @@ public final class HttpCalls {
         return key.isEmpty() ? call : call.withOptions(call.options().withKey(key));
     }
 
-    /**
-     * Passes a request through to one of the function's servers. Only a long response is streamed.
-     */
+    /** Passes a request through to one of the function's servers. */
     public CompletableFuture<Response> pass(
             final Request request,
             final FunctionName function,
             final String key,
             final EventContext context) {
         final CallTrace trace = tracer.begin(request, function, CallTrace.Trigger.URL);
-        final byte[] payload = PassedHttp.payloadOf(request, context);
+        final ServerCall call = new ServerCall(this, request, function, key, context, trace);
+        if (proxy == null) {
+            request.exchange().loop().execute(call::passToWorker);
+        } else {
+            proxy.pass(call);
+        }
+        return call.response;
+    }
+
+    /** Adds a line to the log of a function whose server the front end has called itself. */
+    void noteFailure(final Request request, final FunctionName function, final String why) {
+        notes.add(HttpInvocation.of(request, function, new byte[0], options, null), null, why);
+    }
+
+    /** Has a worker send a request to a server. Only a long response is streamed. */
+    CompletableFuture<Response> passToWorker(
+            final Request request,
+            final FunctionName function,
+            final String key,
+            final byte[] payload,
+            final CallTrace trace) {
         final Invocation call =
-                withKey(callOf(request, function, payload, trace, request.cancellingWatch()), key);
+                withKey(callOf(request, function, payload, trace, request.exchange()), key);
         return invoker.stream(call)
                 .thenCompose(
                         stream ->
@@ -137,7 +163,7 @@ public final class HttpCalls {
             final InvocationResult result,
             final byte[] bytes) {
         if (result.reason() == EndReason.CANCELLED && call.caller().hasLeft()) {
-            return Response.json(CLIENT_CLOSED, Map.of("message", "Client Closed Request"));
+            return ProxyErrors.responseOf(ProxyErrors.CLIENT_CLOSED);
         }
         attribute(request, result);
         final LambdaError refusal = Outcomes.refusal(call.function(), result);
@@ -148,10 +174,10 @@ public final class HttpCalls {
         if (!result.isOk()) {
             noteFailure(call, Integration.SERVER, result);
             if (result.attributes().errorType().equals(PassThrough.INVALID)) {
-                return Response.json(400, Map.of("message", "Bad Request"));
+                return ProxyErrors.responseOf(ProxyErrors.BAD_REQUEST);
             }
             return result.reason() == EndReason.TIMED_OUT
-                    ? Response.json(504, Map.of("message", "Gateway Timeout"))
+                    ? ProxyErrors.responseOf(ProxyErrors.GATEWAY_TIMEOUT)
                     : Integration.SERVER.failed();
         }
         try {

@@ -8,11 +8,16 @@ import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.transport.HttpHeads;
+import io.berth.upstream.HopHeaders;
 import io.berth.wire.PassThrough;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.util.AsciiString;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -23,15 +28,13 @@ public final class PassedHttp {
     /** Tells a server, as JSON in Base64, what the route's authorizer knows about the caller. */
     static final String AUTHORIZER = "X-Berth-Authorizer";
 
-    private static final String FOR = "X-Forwarded-For";
-    private static final String PROTO = "X-Forwarded-Proto";
-    private static final String PREFIX = "X-Forwarded-Prefix";
-    private static final String REQUEST_ID = "X-Amzn-RequestId";
+    private static final AsciiString FOR = AsciiString.cached("X-Forwarded-For");
+    private static final AsciiString PROTO = AsciiString.cached("X-Forwarded-Proto");
+    private static final AsciiString PREFIX = AsciiString.cached("X-Forwarded-Prefix");
+    private static final AsciiString REQUEST_ID = AsciiString.cached("X-Amzn-RequestId");
 
     /** The headers that Berth sets, and that a caller must not. */
-    private static final String[] OWN = {
-        AUTHORIZER, FOR, PROTO, PREFIX, REQUEST_ID, "Content-Length"
-    };
+    private static final CharSequence[] OWN = {AUTHORIZER, FOR, PROTO, PREFIX, REQUEST_ID};
 
     /**
      * Servers believe these from their proxy. They change the path, and so lead past a route's
@@ -45,64 +48,78 @@ public final class PassedHttp {
 
     private PassedHttp() {}
 
-    /** Returns the payload of the call for a request. */
-    public static byte[] payloadOf(final Request request, final EventContext context) {
+    /** Returns the path and the query that a server gets. */
+    static String targetOf(final Request request, final EventContext context) {
         final String query = request.afterPath();
         if (query.startsWith("#")) {
             // A server might take it for a part of the path, which the route was not chosen by.
             throw LambdaError.invalidParameter("A request's path must not contain '#'.");
         }
+        return query.isEmpty() ? context.path() : context.path() + query;
+    }
+
+    /** Leaves the request the end-to-end headers that a server may get, and adds Berth's own. */
+    static void prepare(final Request request, final EventContext context) {
+        final HttpHeaders head = request.headers();
+        HopHeaders.removeFrom(head);
+        List<CharSequence> forbidden = List.of();
+        for (final Iterator<Map.Entry<CharSequence, CharSequence>> all =
+                        head.iteratorCharSequence();
+                all.hasNext(); ) {
+            final CharSequence name = all.next().getKey();
+            if (isAmong(OWN, name)
+                    || isAmong(STEERING, name)
+                    || AsciiString.contentEqualsIgnoreCase(name, "Content_Length")) {
+                forbidden = forbidden.isEmpty() ? new ArrayList<>() : forbidden;
+                forbidden.add(name);
+            }
+        }
+        forbidden.forEach(head::remove);
+        head.add(FOR, request.sourceIp());
+        head.add(PROTO, request.isSecure() ? "https" : "http");
+        head.add(REQUEST_ID, request.id());
+        if (!context.prefix().isEmpty()) {
+            head.add(PREFIX, context.prefix());
+        }
+        if (context.authorizer() != null) {
+            head.add(
+                    AUTHORIZER,
+                    Base64.getEncoder()
+                            .encodeToString(context.authorizer().json().getBytes(UTF_8)));
+        }
+    }
+
+    /** Returns the payload with which a worker sends a prepared request, whose body is whole. */
+    static byte[] payloadOf(final Request request, final String target) {
         final StringBuilder head =
                 HttpHeads.begin()
                         .append((char) PassThrough.MARK)
                         .append(request.method())
                         .append(' ')
-                        .append(context.path())
-                        .append(query)
+                        .append(target)
                         .append(CRLF);
-        final boolean namesHeaders = request.headers().contains(HttpHeaderNames.CONNECTION);
-        final Iterator<Map.Entry<CharSequence, CharSequence>> all =
-                request.headers().iteratorCharSequence();
-        while (all.hasNext()) {
-            final Map.Entry<CharSequence, CharSequence> header = all.next();
-            final String name = header.getKey().toString();
-            if (!isAmong(OWN, name)
-                    && !isAmong(STEERING, name)
-                    && !PassThrough.isOfAConnection(name)
-                    && !(namesHeaders
-                            && request.headers()
-                                    .containsValue(HttpHeaderNames.CONNECTION, name, true))) {
-                add(head, name, header.getValue().toString());
-            }
-        }
-        add(head, FOR, request.sourceIp());
-        add(head, PROTO, request.isSecure() ? "https" : "http");
-        add(head, REQUEST_ID, request.id());
-        if (!context.prefix().isEmpty()) {
-            add(head, PREFIX, context.prefix());
-        }
-        if (context.authorizer() != null) {
-            add(
-                    head,
-                    AUTHORIZER,
-                    Base64.getEncoder()
-                            .encodeToString(context.authorizer().json().getBytes(UTF_8)));
-        }
+        request.headers()
+                .remove(HttpHeaderNames.CONTENT_LENGTH)
+                .remove(HttpHeaderNames.TRAILER)
+                .iteratorCharSequence()
+                .forEachRemaining(
+                        header ->
+                                head.append(header.getKey().toString())
+                                        .append(": ")
+                                        .append(header.getValue().toString())
+                                        .append(CRLF));
         return joined(HttpHeads.end(head), request.body());
     }
 
     /** Many servers read an underscore in a name as a hyphen. */
-    private static boolean isAmong(final String[] names, final String name) {
-        for (final String one : names) {
-            if (one.length() == name.length() && one.equalsIgnoreCase(name.replace('_', '-'))) {
+    private static boolean isAmong(final CharSequence[] names, final CharSequence name) {
+        for (final CharSequence one : names) {
+            if (one.length() == name.length()
+                    && one.toString().equalsIgnoreCase(name.toString().replace('_', '-'))) {
                 return true;
             }
         }
         return false;
-    }
-
-    private static void add(final StringBuilder head, final String name, final String value) {
-        head.append(name).append(": ").append(value).append(CRLF);
     }
 
     private static byte[] joined(final byte[] head, final byte[] body) {

@@ -75,9 +75,25 @@ public final class UrlRoutes {
                             // Only now is the name known to exist, so strangers cannot invent
                             // series.
                             head.countUnder(RouteName.ofUrl(url.function()));
-                            return tenantToCharge(
-                                    head, url.function().tenant(), settings.isPublic());
+                            return tenantToCharge(head, url, settings);
                         });
+    }
+
+    /**
+     * Returns the tenant whose shares a request for the URL uses. It also lets a body for servers
+     * stream.
+     */
+    public static String tenantToCharge(
+            final Request head, final FunctionUrl url, final UrlSettings settings) {
+        if (streams(settings)) {
+            head.allowStreamedBody();
+        }
+        return tenantToCharge(head, url.function().tenant(), settings.isPublic());
+    }
+
+    /** A signature covers the body. */
+    private static boolean streams(final UrlSettings settings) {
+        return settings.takesHttp() && settings.isPublic();
     }
 
     /** Charges a request to the tenant only if anybody may send it or it names the tenant's key. */
@@ -124,6 +140,12 @@ public final class UrlRoutes {
                     "Forbidden: the function's policy does not make this URL public: add a permission for "
                             + UrlPermission.ACTION
                             + " with the principal *, or run 'berth functions url' with --auth none.");
+        }
+        if (!request.hasWholeBody() && !streams(settings)) {
+            throw new LambdaError(
+                    503,
+                    "ServiceUnavailableException",
+                    "The URL has just changed: send the request again.");
         }
         final Caller signer =
                 settings.isPublic() ? null : signerOf(request, url.function().tenant());

@@ -12,6 +12,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.DelegatingSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
@@ -50,7 +51,8 @@ class HandshakeTasksTest {
     private SslContext countingContext() throws Exception {
         final KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
         keys.init(null, null);
-        return new DelegatingSslContext(SslContextBuilder.forServer(keys).build()) {
+        return new DelegatingSslContext(
+                SslContextBuilder.forServer(keys).sslProvider(SslProvider.JDK).build()) {
             @Override
             protected void initEngine(final SSLEngine engine) {
                 final SSLParameters parameters = engine.getSSLParameters();

@@ -196,8 +196,7 @@ public final class AccessRoutes {
         final Grant grant = request.grant() == null ? null : keys.find(request.grant().key());
         if (grant == null
                 ? keys.isRequired()
-                : grant.isWithdrawn()
-                        || !grant.mayDoEverything() && !FrontEndState.isFrontEnd(grant)) {
+                : grant.isWithdrawn() || !grant.mayDoEverything() && !grant.isFrontEnd()) {
             throw new ControlException(
                     ControlException.REFUSED,
                     "this needs a front end's key: authorise one with 'berth keys add front-end-NAME KEY --role owner'");

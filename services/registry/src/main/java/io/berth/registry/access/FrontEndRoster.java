@@ -177,7 +177,7 @@ final class FrontEndRoster {
                             seat.poll));
         }
         for (final Grant grant : keys.grants()) {
-            if (FrontEndState.isFrontEnd(grant)
+            if (grant.isFrontEnd()
                     && !grant.isWithdrawn()
                     && all.stream().noneMatch(one -> one.name().equals(grant.name()))) {
                 all.add(

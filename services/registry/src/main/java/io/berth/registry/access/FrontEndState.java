@@ -1,7 +1,6 @@
 package io.berth.registry.access;
 
 import io.berth.control.front.FrontEndPoll;
-import io.berth.schemas.protocol.KeyRole;
 import io.berth.wire.Grant;
 import java.util.List;
 
@@ -24,14 +23,6 @@ public record FrontEndState(
         FrontEndPoll last) {
     /** Stands for the name of a front end that has no key. */
     public static final String WITHOUT_KEY = "a front end without a key";
-
-    private static final String KEY_NAME = "front-end";
-
-    /** Only an operator names keys, so an ordinary owner cannot pose as a front end. */
-    public static boolean isFrontEnd(final Grant grant) {
-        return grant.role() == KeyRole.OWNER
-                && (grant.name().equals(KEY_NAME) || grant.name().startsWith(KEY_NAME + '-'));
-    }
 
     public boolean owns(final String tenant) {
         return tenants.contains(tenant) || tenants.contains(Grant.ALL_TENANTS);

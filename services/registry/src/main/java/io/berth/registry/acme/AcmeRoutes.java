@@ -9,7 +9,6 @@ import io.berth.control.Fields;
 import io.berth.control.front.PublicCertificate;
 import io.berth.errors.Errors;
 import io.berth.node.control.ControlServer;
-import io.berth.registry.access.FrontEndState;
 import io.berth.registry.node.AcmeAccount;
 import io.berth.registry.node.LeaderDuties;
 import io.berth.registry.node.OwnNode;
@@ -175,8 +174,7 @@ public final class AcmeRoutes implements LeaderDuties.Duty {
         final Grant grant = request.grant();
         if (grant == null
                 || !grant.mayDoEverything()
-                        && !(FrontEndState.isFrontEnd(grant)
-                                && grant.tenants().contains(Grant.ALL_TENANTS))) {
+                        && !(grant.isFrontEnd() && grant.tenants().contains(Grant.ALL_TENANTS))) {
             throw new ControlException(
                     ControlException.REFUSED,
                     "this needs the key of a front end that owns all tenants: add it with 'berth keys add --role owner --all-tenants'");

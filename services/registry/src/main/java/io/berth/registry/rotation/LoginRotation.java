@@ -5,7 +5,6 @@ import io.berth.control.ControlChannel;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.node.member.MemberEndpoints;
-import io.berth.registry.access.FrontEndState;
 import io.berth.registry.join.HostKeys;
 import io.berth.registry.keys.KeyExpiries;
 import io.berth.registry.rotation.RotationMessages.Heard;
@@ -157,7 +156,7 @@ final class LoginRotation {
     }
 
     private static boolean isOfService(final Grant grant) {
-        return grant.role() == KeyRole.WORKER || FrontEndState.isFrontEnd(grant);
+        return grant.role() == KeyRole.WORKER || grant.isFrontEnd();
     }
 
     /**

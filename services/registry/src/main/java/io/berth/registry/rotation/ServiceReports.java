@@ -25,7 +25,7 @@ final class ServiceReports {
     /** {@code grant} is null if the cluster requires no keys and does not know this one. */
     synchronized void add(final Grant grant, final RotationReport report) {
         final boolean statesName = grant == null || grant.mayDoEverything();
-        if (!statesName && grant.role() != KeyRole.WORKER && !FrontEndState.isFrontEnd(grant)) {
+        if (!statesName && grant.role() != KeyRole.WORKER && !grant.isFrontEnd()) {
             return;
         }
         final String name =

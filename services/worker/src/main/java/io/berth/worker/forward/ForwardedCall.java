@@ -3,20 +3,23 @@ package io.berth.worker.forward;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.transport.HttpHeads;
+import io.berth.upstream.AbandonedRequest;
+import io.berth.upstream.HopHeaders;
+import io.berth.upstream.RequestWriter;
+import io.berth.upstream.ServerConnection;
 import io.berth.wire.PassThrough;
 import io.berth.wire.PayloadLimits;
 import io.berth.wire.ResultAttributes;
 import io.berth.worker.sandbox.ResultParts;
 import io.berth.worker.sandbox.Run;
 import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.LastHttpContent;
 import java.util.Arrays;
-import java.util.Iterator;
-import java.util.Map;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 
 /**
  * One call on its way to a server and back. A short response becomes one result, and any other is
@@ -26,26 +29,16 @@ final class ForwardedCall implements ServerConnection.Listener {
     private static final byte[] NOTHING = {};
     private static final String ABANDONED = "the request was abandoned";
 
-    /** The time for a server to end a request once it knows that the connection is closed. */
-    private static final long NOTICE_NS = 100_000_000L;
-
-    /** A server that writes this much for nobody sends a download, and notices a close at once. */
-    private static final long MAX_DISCARDED = 16 << 20;
-
     final Run run;
 
     private final ServerSeat seat;
-    private RequestWriter.Request request;
+    private FullHttpRequest request;
     private ServerConnection connection;
     private boolean isPassed;
     private boolean isReused;
     private boolean isAbandoned;
 
-    /** Whether the server has been told that nobody reads its response. */
-    private boolean isHalfClosed;
-
-    private long discarded;
-    private Future<?> timer;
+    private AbandonedRequest abandoned;
 
     /** The status of the response, or 0 until its head has arrived. */
     private int status;
@@ -59,11 +52,6 @@ final class ForwardedCall implements ServerConnection.Listener {
     private int length;
     private ResultParts parts;
 
-    /** When the last part of a stream arrived, and the longest time between two parts. */
-    private long partNs;
-
-    private long longestGapNs;
-
     ForwardedCall(final ServerSeat seat, final Run run) {
         this.seat = seat;
         this.run = run;
@@ -74,8 +62,9 @@ final class ForwardedCall implements ServerConnection.Listener {
         isPassed = PassThrough.isRequest(payload);
         request =
                 isPassed
-                        ? seat.server.requests.passed(payload)
-                        : seat.server.requests.invoke(payload, run.requestId(), run.attributes());
+                        ? PassedRequests.read(payload, seat.server.requests)
+                        : seat.server.requests.invoke(
+                                payload, run.requestId(), run.attributes().traceId());
         final ServerConnection open = seat.reusable();
         isReused = open != null;
         if (request == null) {
@@ -92,7 +81,7 @@ final class ForwardedCall implements ServerConnection.Listener {
         if (isAbandoned) {
             end(false, NOTHING, "", true);
         } else {
-            connection.send(request, this);
+            connection.send(RequestWriter.again(request), this);
         }
     }
 
@@ -111,7 +100,6 @@ final class ForwardedCall implements ServerConnection.Listener {
     @Override
     public void onHead(final HttpResponse head) {
         status = head.status().code();
-        partNs = System.nanoTime();
         if (isPassed) {
             bytes = headOf(head);
             length = bytes.length;
@@ -125,19 +113,16 @@ final class ForwardedCall implements ServerConnection.Listener {
     private static byte[] headOf(final HttpResponse response) {
         final StringBuilder head =
                 HttpHeads.begin().append(response.status().code()).append("\r\n");
-        final boolean namesHeaders = response.headers().contains(HttpHeaderNames.CONNECTION);
-        final Iterator<Map.Entry<CharSequence, CharSequence>> all =
-                response.headers().iteratorCharSequence();
-        while (all.hasNext()) {
-            final Map.Entry<CharSequence, CharSequence> header = all.next();
-            final String name = header.getKey().toString();
-            if (!PassThrough.isOfAConnection(name)
-                    && !(namesHeaders
-                            && response.headers()
-                                    .containsValue(HttpHeaderNames.CONNECTION, name, true))) {
-                head.append(name).append(": ").append(header.getValue().toString()).append("\r\n");
-            }
-        }
+        HopHeaders.removeFrom(response.headers());
+        response.headers()
+                .remove(HttpHeaderNames.TRAILER)
+                .iteratorCharSequence()
+                .forEachRemaining(
+                        header ->
+                                head.append(header.getKey())
+                                        .append(": ")
+                                        .append(header.getValue())
+                                        .append("\r\n"));
         return HttpHeads.end(head);
     }
 
@@ -147,17 +132,13 @@ final class ForwardedCall implements ServerConnection.Listener {
     }
 
     @Override
-    public void onContent(final ByteBuf content) {
+    public void onContent(final HttpContent part) {
+        final ByteBuf content = part.content();
         final int more =
                 isError()
                         ? Math.min(content.readableBytes(), PayloadLimits.INLINE - length)
                         : content.readableBytes();
-        discarded += isHalfClosed ? content.readableBytes() : 0;
-        if (discarded > MAX_DISCARDED) {
-            timer.cancel(false);
-            cutOff();
-        }
-        if (isAbandoned || more == 0) {
+        if (more == 0) {
             return;
         }
         if (length + more > bytes.length) {
@@ -167,29 +148,19 @@ final class ForwardedCall implements ServerConnection.Listener {
         length += more;
         if (length > PayloadLimits.INLINE) {
             flush();
+            connection.setReading(!parts.isFull() || part instanceof LastHttpContent);
         }
     }
 
     @Override
     public void onPause() {
-        if (isHalfClosed) {
-            notePart();
-        } else if (status != 0 && isAbandoned) {
-            timer.cancel(false);
-            abandon();
-        } else if (status != 0 && !isShort && !isError()) {
+        if (status != 0 && !isShort && !isError()) {
             flush();
+            connection.setReading(!parts.isFull());
         }
     }
 
-    private void notePart() {
-        final long nowNs = System.nanoTime();
-        longestGapNs = Math.max(longestGapNs, nowNs - partNs);
-        partNs = nowNs;
-    }
-
     private void flush() {
-        notePart();
         if (parts == null) {
             parts =
                     run.stream(
@@ -199,12 +170,10 @@ final class ForwardedCall implements ServerConnection.Listener {
         }
         parts.add(bytes, 0, length);
         length = 0;
-        connection.setReading(!parts.isFull());
     }
 
     private void resume() {
         if (connection != null) {
-            partNs = System.nanoTime();
             connection.setReading(true);
         }
     }
@@ -213,10 +182,7 @@ final class ForwardedCall implements ServerConnection.Listener {
     public void onEnd() {
         seat.server.onResponse(seat, status >= 500);
         final byte[] rest = length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
-        if (isAbandoned) {
-            // A part of the response was discarded, so the rest must not look complete.
-            fail("Server.ConnectionLost", ABANDONED, true);
-        } else if (isError()) {
+        if (isError()) {
             final String text = "the server returned status " + status;
             end(false, length == 0 ? text.getBytes(UTF_8) : rest, "Server.Status" + status, true);
         } else if (isPassed) {
@@ -228,14 +194,11 @@ final class ForwardedCall implements ServerConnection.Listener {
 
     @Override
     public void onBroken(final String reason) {
-        if (isReused && status == 0 && request.isSafe() && !isAbandoned) {
+        if (isReused && status == 0 && RequestWriter.isSafe(request.method())) {
             // The server may have closed the idle connection just as the request left.
             isReused = false;
             connection = null;
             seat.connect(this::send, this::onUnreachable);
-        } else if (isHalfClosed) {
-            // The server has stopped as it was asked to, which is no error of its own.
-            fail("Server.ConnectionLost", ABANDONED, true);
         } else {
             seat.server.onResponse(seat, true);
             fail("Server.ConnectionLost", reason, false);
@@ -247,35 +210,26 @@ final class ForwardedCall implements ServerConnection.Listener {
     /** Discards the response. The caller has its outcome, but the server may still be working. */
     void abandon() {
         isAbandoned = true;
-        if (connection == null) {
-            return;
-        }
-        final long limitNs = seat.server.timings.abandonedNs();
-        if (status == 0) {
-            timer = seat.loop.schedule(this::giveUp, limitNs, TimeUnit.NANOSECONDS);
-        } else {
-            // After a full close, nothing would tell when the server has ended the request.
-            isHalfClosed = true;
-            connection.shutDownOutput();
-            timer =
-                    seat.loop.schedule(
-                            this::cutOff,
-                            Math.min(limitNs, seat.spec.timeoutNs()),
-                            TimeUnit.NANOSECONDS);
+        if (connection != null && abandoned == null) {
+            abandoned =
+                    new AbandonedRequest(
+                            connection,
+                            seat.server.options().cancels(),
+                            seat.spec.timeoutNs(),
+                            seat.server.timings.abandonedNs(),
+                            this::onAbandonedEnd);
         }
     }
 
-    /** A stream may be endless, and its server may learn of a close only with its second write. */
-    private void cutOff() {
-        seat.disconnect();
-        connection = null;
-        final long holdNs = Math.min(seat.spec.timeoutNs(), 2 * longestGapNs) + NOTICE_NS;
-        timer = seat.loop.schedule(this::giveUp, holdNs, TimeUnit.NANOSECONDS);
-    }
-
-    private void giveUp() {
-        seat.disconnect();
-        fail("Server.ConnectionLost", ABANDONED, false);
+    private void onAbandonedEnd(final AbandonedRequest.End end) {
+        if (end != AbandonedRequest.End.STOPPED && end != AbandonedRequest.End.UNKNOWN) {
+            seat.server.onResponse(seat, end != AbandonedRequest.End.RESPONDED);
+        }
+        // A part of the response was discarded, so the rest must not look complete.
+        fail(
+                "Server.ConnectionLost",
+                ABANDONED,
+                end != AbandonedRequest.End.BROKEN && end != AbandonedRequest.End.UNKNOWN);
     }
 
     private void fail(final String type, final String reason, final boolean isHealthy) {
@@ -297,8 +251,8 @@ final class ForwardedCall implements ServerConnection.Listener {
 
     void cancel() {
         connection = null;
-        if (timer != null) {
-            timer.cancel(false);
+        if (abandoned != null) {
+            abandoned.cancel();
         }
     }
 }

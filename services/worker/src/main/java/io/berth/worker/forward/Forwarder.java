@@ -1,6 +1,8 @@
 package io.berth.worker.forward;
 
 import io.berth.transport.EventLoops;
+import io.berth.upstream.AbandonedRequest;
+import io.berth.upstream.ServerDialer;
 import io.berth.wire.ServerAddress;
 import io.berth.worker.sandbox.ActiveSandbox;
 import io.berth.worker.sandbox.NoticeQueue;
@@ -38,9 +40,9 @@ public final class Forwarder implements ActiveSandbox.Starter, AutoCloseable {
         static final Timings DEFAULTS =
                 new Timings(
                         TimeUnit.SECONDS.toNanos(2),
-                        TimeUnit.SECONDS.toNanos(3),
+                        ServerDialer.TIMEOUT_NS,
                         TimeUnit.SECONDS.toNanos(1),
-                        TimeUnit.MINUTES.toNanos(15));
+                        AbandonedRequest.LONGEST_WAIT_NS);
     }
 
     /** {@code sharedLoop} is the event loop to use, or null to start one with the first seat. */

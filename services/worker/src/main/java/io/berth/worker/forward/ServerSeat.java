@@ -1,5 +1,7 @@
 package io.berth.worker.forward;
 
+import io.berth.upstream.ServerConnection;
+import io.berth.upstream.ServerDialer;
 import io.berth.worker.sandbox.ActiveSandbox;
 import io.berth.worker.sandbox.NoticeQueue;
 import io.berth.worker.sandbox.Run;
@@ -75,7 +77,16 @@ final class ServerSeat implements ActiveSandbox {
 
     @Override
     public void stop() {
-        loop.execute(this::stopNow);
+        // The server may still work on a check, and its slot may be lent as soon as the seat is
+        // gone.
+        loop.execute(
+                () -> {
+                    if (check != null && call == null) {
+                        stopWhenIdle();
+                    } else {
+                        stopNow();
+                    }
+                });
     }
 
     // ---- health
@@ -84,8 +95,9 @@ final class ServerSeat implements ActiveSandbox {
         return call == null && check == null && (state == State.STARTING || state == State.READY);
     }
 
-    void check() {
-        check = new HealthCheck(this);
+    /** Checks the server's path, or only that it accepts a connection. */
+    void check(final boolean asksPath) {
+        check = new HealthCheck(this, asksPath);
         check.start();
     }
 
@@ -244,16 +256,18 @@ final class ServerSeat implements ActiveSandbox {
      */
     private static final class HealthCheck implements ServerConnection.Listener {
         private final ServerSeat seat;
+        private final boolean asksPath;
         private Future<?> timer;
         private boolean isReused;
         private int status;
 
-        HealthCheck(final ServerSeat seat) {
+        HealthCheck(final ServerSeat seat, final boolean asksPath) {
             this.seat = seat;
+            this.asksPath = asksPath;
         }
 
         void start() {
-            final long timeoutNs = seat.server.timings.checkTimeoutNs();
+            final long timeoutNs = seat.server.checkTimeoutNs();
             timer =
                     seat.loop.schedule(
                             () ->
@@ -263,7 +277,7 @@ final class ServerSeat implements ActiveSandbox {
                                                     + " ms"),
                             timeoutNs,
                             TimeUnit.NANOSECONDS);
-            final ServerConnection open = seat.server.hasHealthPath() ? seat.reusable() : null;
+            final ServerConnection open = asksPath ? seat.reusable() : null;
             isReused = open != null;
             if (isReused) {
                 send(open);
@@ -273,7 +287,7 @@ final class ServerSeat implements ActiveSandbox {
         }
 
         private void send(final ServerConnection connection) {
-            if (seat.server.hasHealthPath()) {
+            if (asksPath) {
                 connection.send(seat.server.requests.healthCheck(), this);
             } else {
                 seat.disconnect();

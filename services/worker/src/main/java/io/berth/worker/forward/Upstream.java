@@ -1,6 +1,10 @@
 package io.berth.worker.forward;
 
+import io.berth.upstream.ErrorStreak;
+import io.berth.upstream.RequestWriter;
+import io.berth.upstream.ServerDialer;
 import io.berth.wire.ServerAddress;
+import io.berth.wire.ServerOptions;
 import io.berth.wire.StartProblemText;
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
@@ -16,8 +20,11 @@ final class Upstream {
     /** How often the log repeats why a server fails. The balancer probes it once a second. */
     private static final long REPEAT_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** Outlasts the longest rest, so that one further error is enough for the next. */
-    private static final long ERRORS_KEPT_NS = TimeUnit.MINUTES.toNanos(3);
+    /** Outlasts the longest rest, and the longest time for which all slots are lent unchecked. */
+    private static final long KEPT_NS = TimeUnit.MINUTES.toNanos(3);
+
+    /** For how many check intervals resolved addresses are used. */
+    private static final int RESOLVED_INTERVALS = 5;
 
     /** The checks in a row whose status fails a healthy server. */
     private static final int FALL = 3;
@@ -34,7 +41,14 @@ final class Upstream {
     private final Future<?> timer;
     private final List<ServerSeat> seats = new ArrayList<>();
     private final ErrorStreak errors = new ErrorStreak();
+
+    /** Whether the last checks have passed, which may be long ago if it has had no seat. */
     private boolean isHealthy;
+
+    /** Whether it has had a seat ever since, so that further seats need no check. */
+    private boolean isWatched;
+
+    private boolean asksPath;
     private boolean isChecking;
     private long checkDueNs;
     private long checkBeganNs;
@@ -54,7 +68,13 @@ final class Upstream {
         this.address = address;
         this.timings = timings;
         this.onUnused = onUnused;
-        dialer = new ServerDialer(address, loop, timings, names);
+        dialer =
+                new ServerDialer(
+                        address,
+                        loop,
+                        timings.checkTimeoutNs(),
+                        RESOLVED_INTERVALS * timings.checkIntervalNs(),
+                        names);
         requests = new RequestWriter(address);
         final long tickNs = Math.min(timings.idleNs(), timings.checkIntervalNs()) / 2;
         timer = loop.scheduleWithFixedDelay(this::tick, tickNs, tickNs, TimeUnit.NANOSECONDS);
@@ -64,14 +84,24 @@ final class Upstream {
         return address.url();
     }
 
-    boolean hasHealthPath() {
+    ServerOptions options() {
+        return address.options();
+    }
+
+    long checkTimeoutNs() {
+        return options().checkTimeout().isZero()
+                ? timings.checkTimeoutNs()
+                : options().checkTimeout().toNanos();
+    }
+
+    private boolean hasHealthPath() {
         return !address.check().isEmpty();
     }
 
     void add(final ServerSeat seat) {
         seats.add(seat);
         seat.join(this);
-        if (isHealthy) {
+        if (isWatched) {
             seat.onHealthy();
         } else if (!isChecking) {
             check(seat);
@@ -81,13 +111,13 @@ final class Upstream {
     void remove(final ServerSeat seat) {
         seats.remove(seat);
         usedNs = System.nanoTime();
-        isHealthy &= !seats.isEmpty();
+        isWatched &= !seats.isEmpty();
     }
 
     private void tick() {
         final long nowNs = System.nanoTime();
-        final long keptNs = errors.isReported() ? ERRORS_KEPT_NS : 2 * timings.checkIntervalNs();
-        if (seats.isEmpty() && nowNs - usedNs > keptNs) {
+        dialer.closeUnused(nowNs, seats.isEmpty() ? 0 : KEPT_NS);
+        if (seats.isEmpty() && nowNs - usedNs > KEPT_NS) {
             timer.cancel(false);
             onUnused.run();
         }
@@ -101,7 +131,7 @@ final class Upstream {
     }
 
     private boolean isCheckDue(final long nowNs) {
-        return !isChecking && (!isHealthy || nowNs - checkDueNs >= 0);
+        return !isChecking && (!isWatched || nowNs - checkDueNs >= 0);
     }
 
     /** Counts a response. Only the balancer knows whether the server's pool can do without it. */
@@ -132,8 +162,11 @@ final class Upstream {
 
     private void check(final ServerSeat seat) {
         isChecking = true;
-        checkBeganNs = System.nanoTime();
-        seat.check();
+        final long nowNs = System.nanoTime();
+        // A slot may pass between a loan and a seat more often than a check is due.
+        asksPath = hasHealthPath() && (!isHealthy || nowNs - checkDueNs >= 0);
+        checkBeganNs = asksPath ? nowNs : checkBeganNs;
+        seat.check(asksPath);
     }
 
     /** A check whose seat has stopped says nothing, so another seat repeats it. */
@@ -148,15 +181,16 @@ final class Upstream {
      */
     void onChecked(final String failure, final boolean hasResponded) {
         isChecking = false;
-        checkEndedNs = System.nanoTime();
-        checkDueNs = checkEndedNs + timings.checkIntervalNs();
-        badChecks = failure == null ? 0 : Math.min(FALL, badChecks + 1);
-        if (failure != null) {
-            if (!isHealthy || !hasResponded || badChecks == FALL) {
-                fail(failure);
-            }
-        } else if (!isHealthy) {
+        if (asksPath || !hasHealthPath()) {
+            checkEndedNs = System.nanoTime();
+            checkDueNs = checkEndedNs + timings.checkIntervalNs();
+            badChecks = failure == null ? 0 : Math.min(FALL, badChecks + 1);
+        }
+        if (failure != null && (!isHealthy || !hasResponded || badChecks == FALL)) {
+            fail(failure);
+        } else if (!isWatched) {
             isHealthy = true;
+            isWatched = true;
             toldReason = "";
             List.copyOf(seats).forEach(ServerSeat::onHealthy);
         }
@@ -167,6 +201,7 @@ final class Upstream {
         final long nowNs = System.nanoTime();
         final String reason = StartProblemText.ofServer(url(), failure);
         isHealthy = false;
+        isWatched = false;
         for (final ServerSeat seat : List.copyOf(seats)) {
             final boolean isNews = !reason.equals(toldReason) || nowNs - toldNs >= REPEAT_NS;
             if (seat.onUnhealthy(isNews ? reason : null) && isNews) {

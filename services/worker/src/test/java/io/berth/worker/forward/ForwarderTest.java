@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.schemas.protocol.SandboxKind;
+import io.berth.upstream.ServerDialer;
 import io.berth.wire.PassThrough;
 import io.berth.wire.ResultAttributes;
 import io.berth.worker.sandbox.HostDriver;

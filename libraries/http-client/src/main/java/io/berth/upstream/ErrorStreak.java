@@ -1,4 +1,4 @@
-package io.berth.worker.forward;
+package io.berth.upstream;
 
 import java.util.concurrent.TimeUnit;
 
@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
  * Tells a server that fails every request from one that fails some. The more errors in a row a
  * server has recently recovered from, the more it takes to report it.
  */
-final class ErrorStreak {
+public final class ErrorStreak {
     private static final int FIRST_LIMIT = 3;
     private static final int HIGHEST_LIMIT = 100;
     private static final long FORGOTTEN_NS = TimeUnit.MINUTES.toNanos(1);
@@ -19,7 +19,7 @@ final class ErrorStreak {
     private int reports;
     private boolean hasSucceeded;
 
-    void onSuccess() {
+    public void onSuccess() {
         if (errors > 0) {
             limit =
                     Math.min(
@@ -32,7 +32,7 @@ final class ErrorStreak {
     }
 
     /** Counts an error, and returns whether to report the server now. */
-    boolean onError(final long nowNs) {
+    public boolean onError(final long nowNs) {
         if (errors == 0 && nowNs - errorNs > FORGOTTEN_NS) {
             limit = FIRST_LIMIT;
         }
@@ -47,11 +47,7 @@ final class ErrorStreak {
     }
 
     /** Returns whether a good response came between the latest report and the one before it. */
-    boolean hasRespondedWell() {
+    public boolean hasRespondedWell() {
         return hasSucceeded && reports == 1;
-    }
-
-    boolean isReported() {
-        return reports > 0;
     }
 }

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.wire.CallAttributes;
+import io.berth.upstream.RequestWriter;
 import io.berth.wire.PassThrough;
 import io.berth.wire.ServerAddress;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpRequest;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
@@ -18,27 +20,35 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** In the texts of these tests, | stands for CRLF. */
-class RequestWriterTest {
+class PassedRequestsTest {
     private final RequestWriter writer =
             new RequestWriter(new ServerAddress("model:8000/v1/", "ready"));
 
-    private RequestWriter.Request pass(final String text) {
-        return writer.passed(
-                ((char) PassThrough.MARK + text.replace("|", "\r\n")).getBytes(ISO_8859_1));
+    private FullHttpRequest pass(final String text) {
+        return PassedRequests.read(
+                ((char) PassThrough.MARK + text.replace("|", "\r\n")).getBytes(ISO_8859_1), writer);
     }
 
-    private static String textOf(final RequestWriter.Request request) {
-        return (new String(request.head(), ISO_8859_1) + new String(request.body(), ISO_8859_1))
-                .replace("\r\n", "|");
+    private static String headOf(final HttpRequest request) {
+        final StringBuilder head =
+                new StringBuilder(request.method() + " " + request.uri() + " HTTP/1.1|");
+        request.headers()
+                .forEach(header -> head.append(header.getKey() + ": " + header.getValue() + "|"));
+        return head + "|";
+    }
+
+    private static String textOf(final HttpRequest request) {
+        return headOf(request)
+                + ((FullHttpRequest) request).content().toString(ISO_8859_1).replace("\r\n", "|");
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
             value = {
-                "A: 1|Host: shop|B: 2;Host: model:443|A: 1|X-Forwarded-Host: shop|B: 2",
-                "Host: proxy|X-Forwarded-Host: shop;Host: model:443|X-Forwarded-Host: shop",
-                "A: 1;Host: model:443|A: 1"
+                "A: 1|Host: shop|B: 2;A: 1|B: 2|Host: model:443|X-Forwarded-Host: shop",
+                "Host: proxy|X-Forwarded-Host: shop;X-Forwarded-Host: shop|Host: model:443",
+                "A: 1;A: 1|Host: model:443"
             })
     void shouldNameTheServerInsteadOfTheCallersHostIfAskedTo(
             final String headers, final String sent) {
@@ -50,8 +60,10 @@ class RequestWriterTest {
         assertEquals(
                 "GET / HTTP/1.1|" + sent + "||",
                 textOf(
-                        new RequestWriter(ServerAddress.ofCode("https://model:443  host"))
-                                .passed(payload)));
+                        PassedRequests.read(
+                                payload,
+                                new RequestWriter(
+                                        ServerAddress.ofCode("https://model:443  host")))));
     }
 
     @ParameterizedTest
@@ -113,7 +125,9 @@ class RequestWriterTest {
                         .startsWith("GET /v1/a..b/...?back=/../ "));
         final byte[] payload = "\0GET /a/../b\r\n\r\n".getBytes(ISO_8859_1);
         assertTrue(
-                textOf(new RequestWriter(new ServerAddress("model", "")).passed(payload))
+                textOf(
+                                PassedRequests.read(
+                                        payload, new RequestWriter(new ServerAddress("model", ""))))
                         .startsWith("GET /a/../b "));
     }
 
@@ -124,11 +138,7 @@ class RequestWriterTest {
                 textOf(writer.healthCheck()));
         assertEquals(
                 "POST /v1 HTTP/1.1|Host: model:8000|Content-Type: application/json|Content-Length: 2||{}",
-                textOf(
-                        writer.invoke(
-                                "{}".getBytes(ISO_8859_1),
-                                "id\r\nForged: 1",
-                                CallAttributes.NONE)));
+                textOf(writer.invoke("{}".getBytes(ISO_8859_1), "id\r\nForged: 1", "")));
     }
 
     @Test
@@ -154,18 +164,19 @@ class RequestWriterTest {
                 final int at = random.nextInt(text.length());
                 text.replace(at, at + random.nextInt(3), pieces.get(random.nextInt(pieces.size())));
             }
-            final RequestWriter.Request request = pass(text.toString());
+            final FullHttpRequest request = pass(text.toString());
             if (request != null) {
                 accepted++;
-                final String head = new String(request.head(), ISO_8859_1).replace("\r\n", "|");
+                final String head = headOf(request);
                 assertTrue(
                         head.matches(
                                 "[!-~&&[^|]]+ /v1/[^\\x00- |]* HTTP/1.1\\|([!-~&&[^|:]]+:[^\\x00\r\n|]*\\|)+\\|"),
                         head);
                 final String rest =
-                        head.replace("|Content-Length: " + request.body().length + "||", "");
+                        head.replace(
+                                "|Content-Length: " + request.content().readableBytes() + "||", "");
                 assertFalse(rest.toLowerCase(Locale.ROOT).contains("|content-length:"), head);
-                assertTrue(request.body().length == 0 || !rest.equals(head), head);
+                assertTrue(request.content().readableBytes() == 0 || !rest.equals(head), head);
             }
         }
         assertTrue(accepted > 2_000, accepted + " payloads were accepted");

@@ -1,20 +1,24 @@
-package io.berth.worker.forward;
+package io.berth.upstream;
 
 import io.berth.concurrent.BackgroundThread;
 import io.berth.wire.ServerAddress;
 import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
+import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslProvider;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
@@ -31,12 +35,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** Opens connections to one server. It resolves the name on another thread, because that blocks. */
-final class ServerDialer {
+public final class ServerDialer {
     private static final Executor RESOLVER =
             Executors.newCachedThreadPool(BackgroundThread.daemons("berth-resolver"));
 
-    /** For how many check intervals resolved addresses are used. The JVM has a cache besides. */
-    private static final int RESOLVED_INTERVALS = 5;
+    /** How long a connection attempt may take. */
+    public static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
+
+    /** How long resolved addresses are used. The JVM has a cache of names besides. */
+    public static final long RESOLVED_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final RecvByteBufAllocator READS =
+            new AdaptiveRecvByteBufAllocator(512, 2_048, ServerConnection.MAX_READ);
 
     private static final Pattern SYSTEM_CALL = Pattern.compile("^\\w+\\(\\.\\.\\) failed[^:]*: ");
 
@@ -44,6 +54,7 @@ final class ServerDialer {
     private final String host;
     private final int port;
     private final boolean hasTls;
+    private final boolean usesHttp2;
     private final long timeoutNs;
     private final boolean isName;
     private final long keptNs;
@@ -56,29 +67,126 @@ final class ServerDialer {
     private long resolvedNs;
     private boolean isRefreshing;
 
+    private final List<Http2Connection> shared = new ArrayList<>();
+
+    /** The connection of HTTP/2 that is being opened, or null. */
+    private Future<Channel> sharing;
+
     /** Looks up a host's addresses, and may block. */
-    interface Names {
+    public interface Names {
         InetAddress[] resolve(String host) throws UnknownHostException;
     }
 
-    ServerDialer(
+    public ServerDialer(
             final ServerAddress address,
             final EventLoop loop,
-            final Forwarder.Timings timings,
+            final long timeoutNs,
+            final long keptNs,
             final Names names) {
         this.loop = loop;
         this.names = names;
-        timeoutNs = timings.checkTimeoutNs();
-        keptNs = RESOLVED_INTERVALS * timings.checkIntervalNs();
+        this.timeoutNs = timeoutNs;
+        this.keptNs = keptNs;
+        usesHttp2 = address.options().usesHttp2();
         host = address.host();
         port = address.port();
         isName = NetUtil.createByteArrayFromIpAddressString(host) == null;
         hasTls = address.uri().getScheme().equals("https");
     }
 
-    /** Connects, and completes any TLS handshake. Nothing has been sent if the future fails. */
-    Future<ServerConnection> open() {
+    /**
+     * Connects, and completes any handshake. Nothing has been sent if the future fails. A request
+     * must be sent from its listener, or the connection closed.
+     */
+    public Future<ServerConnection> open() {
         final Promise<ServerConnection> opened = loop.newPromise();
+        if (usesHttp2) {
+            openStream(opened);
+        } else {
+            final Future<Channel> dialed = dial();
+            dialed.addListener(
+                    done -> {
+                        final ServerConnection connection =
+                                done.isSuccess()
+                                        ? dialed.getNow().pipeline().get(ServerConnection.class)
+                                        : null;
+                        if (connection != null) {
+                            opened.setSuccess(connection);
+                        } else {
+                            opened.setFailure(
+                                    done.isSuccess()
+                                            ? new IOException("it closed the connection")
+                                            : done.cause());
+                        }
+                    });
+        }
+        return opened;
+    }
+
+    /** Returns a new stream of an open connection of HTTP/2, or null if none has room. */
+    public ServerConnection takeStream() {
+        for (int i = 0; i < shared.size(); i++) {
+            if (shared.get(i).hasRoom() && !hasMovedFrom(shared.get(i).address)) {
+                shared.get(i).usedNs = System.nanoTime();
+                return shared.get(i).openStream();
+            }
+        }
+        return null;
+    }
+
+    private void openStream(final Promise<ServerConnection> opened) {
+        final ServerConnection stream = takeStream();
+        if (stream != null) {
+            opened.setSuccess(stream);
+            return;
+        }
+        if (sharing == null) {
+            final Future<Channel> dialed = dial();
+            sharing = dialed;
+            dialed.addListener(done -> onShared(dialed));
+        }
+        final Future<Channel> awaited = sharing;
+        awaited.addListener(
+                done -> {
+                    if (!done.isSuccess()) {
+                        opened.setFailure(done.cause());
+                    } else if (shared.stream().anyMatch(one -> one.hasRoom() || one.isInUse())) {
+                        openStream(opened);
+                    } else {
+                        opened.setFailure(new IOException("it takes no streams"));
+                    }
+                });
+    }
+
+    private void onShared(final Future<Channel> dialed) {
+        sharing = null;
+        final Http2Connection connection =
+                dialed.isSuccess() ? dialed.getNow().pipeline().get(Http2Connection.class) : null;
+        if (connection != null) {
+            shared.add(connection);
+        }
+    }
+
+    /**
+     * Closes the connections of HTTP/2 that have had no stream for this long. Returns whether any
+     * are left.
+     */
+    public boolean closeUnused(final long nowNs, final long idleNs) {
+        shared.removeIf(
+                one -> {
+                    one.usedNs = one.isInUse() ? nowNs : one.usedNs;
+                    final boolean isOver =
+                            !one.isInUse() && (!one.takesStreams() || nowNs - one.usedNs >= idleNs);
+                    if (isOver) {
+                        one.close();
+                    }
+                    return isOver;
+                });
+        return sharing != null || !shared.isEmpty();
+    }
+
+    private Future<Channel> dial() {
+        final Promise<Channel> opened = loop.newPromise();
         if (addresses.isEmpty()) {
             RESOLVER.execute(() -> resolve(opened));
         } else {
@@ -88,7 +196,7 @@ final class ServerDialer {
     }
 
     /** Looks the name up again when that is due. The known addresses serve until one succeeds. */
-    void refresh(final long nowNs) {
+    public void refresh(final long nowNs) {
         if (!isName || addresses.isEmpty() || isRefreshing || nowNs - resolvedNs < keptNs) {
             return;
         }
@@ -112,16 +220,25 @@ final class ServerDialer {
     }
 
     /** Returns whether the name no longer has the address to which a connection leads. */
-    boolean hasMovedFrom(final ServerConnection connection) {
-        return !addresses.isEmpty() && !addresses.contains(connection.address);
+    public boolean hasMovedFrom(final ServerConnection connection) {
+        return hasMovedFrom(connection.address);
     }
 
-    private void resolve(final Promise<ServerConnection> opened) {
+    private boolean hasMovedFrom(final InetAddress address) {
+        return isName && !addresses.isEmpty() && !addresses.contains(address);
+    }
+
+    private void resolve(final Promise<Channel> opened) {
         try {
             if (hasTls && tls == null) {
                 tls =
                         SslContextBuilder.forClient()
+                                .sslProvider(SslProvider.JDK)
                                 .endpointIdentificationAlgorithm("HTTPS")
+                                .applicationProtocolConfig(
+                                        usesHttp2
+                                                ? Http2Tls.offering(ApplicationProtocolNames.HTTP_2)
+                                                : null)
                                 .build();
             }
             final List<InetAddress> found = List.of(names.resolve(host));
@@ -138,7 +255,7 @@ final class ServerDialer {
     /**
      * Says why {@link #open} has failed, without the system calls and hex dumps of Netty's texts.
      */
-    static String explain(final Throwable failure) {
+    public static String explain(final Throwable failure) {
         if (failure instanceof NotSslRecordException) {
             return "it does not speak TLS, so attach it with http://";
         }
@@ -151,8 +268,7 @@ final class ServerDialer {
 
     /** Tries each address, because a name such as localhost has some on which nobody listens. */
     private void connect(
-            final List<InetAddress> all, final int index, final Promise<ServerConnection> opened) {
-        final ServerConnection connection = new ServerConnection(all.get(index));
+            final List<InetAddress> all, final int index, final Promise<Channel> opened) {
         final ChannelFuture connected =
                 new Bootstrap()
                         .group(loop)
@@ -169,13 +285,14 @@ final class ServerDialer {
                         // A server may respond and close before it has read the whole body.
                         // The write then fails, but the response must still be read.
                         .option(ChannelOption.AUTO_CLOSE, false)
-                        .handler(pipelineOf(connection))
+                        .option(ChannelOption.RECVBUF_ALLOCATOR, READS)
+                        .handler(pipelineOf(all.get(index)))
                         .connect(new InetSocketAddress(all.get(index), port));
         connected.addListener(
                 done -> {
                     if (done.isSuccess()) {
                         addresses = startingAt(all, index);
-                        awaitHandshake(connected.channel(), connection, opened);
+                        awaitHandshake(connected.channel(), opened);
                     } else if (index + 1 < all.size()) {
                         connect(all, index + 1, opened);
                     } else {
@@ -191,7 +308,7 @@ final class ServerDialer {
         return rotated;
     }
 
-    private ChannelInitializer<Channel> pipelineOf(final ServerConnection connection) {
+    private ChannelInitializer<Channel> pipelineOf(final InetAddress address) {
         return new ChannelInitializer<>() {
             @Override
             protected void initChannel(final Channel channel) {
@@ -200,28 +317,35 @@ final class ServerDialer {
                     handler.setHandshakeTimeout(timeoutNs, TimeUnit.NANOSECONDS);
                     channel.pipeline().addLast(handler);
                 }
-                connection.addTo(channel, hasTls);
+                if (usesHttp2) {
+                    new Http2Connection(address, channel).install();
+                } else {
+                    new ServerConnection(address, channel).install();
+                }
             }
         };
     }
 
-    private void awaitHandshake(
-            final Channel channel,
-            final ServerConnection connection,
-            final Promise<ServerConnection> opened) {
+    private void awaitHandshake(final Channel channel, final Promise<Channel> opened) {
+        final Http2Connection http2 = channel.pipeline().get(Http2Connection.class);
         final SslHandler handler = channel.pipeline().get(SslHandler.class);
-        if (handler == null) {
-            opened.setSuccess(connection);
-            return;
+        final Future<?> handshake =
+                http2 != null
+                        ? http2.ready
+                        : handler != null
+                                ? handler.handshakeFuture()
+                                : channel.newSucceededFuture();
+        if (http2 != null) {
+            final Future<?> timer = loop.schedule(http2::close, timeoutNs, TimeUnit.NANOSECONDS);
+            handshake.addListener(done -> timer.cancel(false));
         }
-        handler.handshakeFuture()
-                .addListener(
-                        done -> {
-                            if (done.isSuccess()) {
-                                opened.setSuccess(connection);
-                            } else {
-                                opened.tryFailure(done.cause());
-                            }
-                        });
+        handshake.addListener(
+                done -> {
+                    if (done.isSuccess()) {
+                        opened.setSuccess(channel);
+                    } else {
+                        opened.tryFailure(done.cause());
+                    }
+                });
     }
 }

@@ -1,4 +1,4 @@
-package io.berth.worker.forward;
+package io.berth.upstream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

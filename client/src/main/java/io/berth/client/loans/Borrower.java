@@ -1,0 +1,605 @@
+package io.berth.client.loans;
+
+import io.berth.client.protocol.EndReason;
+import io.berth.client.protocol.LoanProtocol;
+import io.berth.client.protocol.Rejection;
+import io.berth.schemas.protocol.BooleanType;
+import io.berth.schemas.protocol.LoanDecoder;
+import io.berth.schemas.protocol.RejectReason;
+import io.berth.schemas.protocol.ServerReport;
+import io.berth.wire.ServerLimits;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.agrona.collections.Long2ObjectHashMap;
+
+/** The loans and the waiting requests of one function. {@link Borrowing}'s lock guards it. */
+final class Borrower {
+    private static final long NEVER = Long.MAX_VALUE;
+    private static final long PULSE_NS = 250_000_000L;
+
+    /** While nobody else waits, the length of the queue concerns only its limit and operators. */
+    private static final long QUEUE_REPORT_NS = 25_000_000L;
+
+    /** How long a contended slot serves brief requests, and how long a surplus one stays idle. */
+    private static final long TURN_NS = 5_000_000L;
+
+    /** The pause between the messages for brief requests, and after one that was not taken. */
+    private static final long PACE_NS = 500_000L;
+
+    private static final long PEAK_NS = 1_000_000_000L;
+    private static final long UNLENT_NS = 5_000_000_000L;
+    private static final long RETRY_AFTER_NS = 100_000_000L;
+
+    final String function;
+    final long handle;
+    final List<LentServer> servers = new ArrayList<>();
+
+    /** The requests that take any server, the oldest first. */
+    final Set<SlotRequest> waiting = new LinkedHashSet<>();
+
+    long id;
+    long functionId;
+    long ticketsSeen;
+    long passed;
+    long failed;
+    long busyNs;
+    boolean mayWait;
+    boolean knowsServers;
+    long dueNs = NEVER;
+    volatile long timeoutNs;
+    volatile long fenceNs = Long.MIN_VALUE;
+
+    private final Borrowing owner;
+    private final KeyedRequests keyed = new KeyedRequests(this);
+    private final Long2ObjectHashMap<LentServer> byId = new Long2ObjectHashMap<>();
+    private final List<LentServer> listed = new ArrayList<>();
+
+    /** A stamp is the time since this one, so that it tells when its message was sent. */
+    private long originNs;
+
+    private long sentStamp;
+    private long acknowledged;
+
+    /** The stamp of the last message that asked for slots, which a later one must have ended. */
+    private long askedStamp = -1;
+
+    /** Loans may be missing until a message with this stamp is acknowledged; else 0. */
+    private long lacksUntil = 1;
+
+    private long leaseEndNs = Long.MIN_VALUE;
+    private long sendAtNs = NEVER;
+    private long trimAtNs = NEVER;
+    private long peakEndNs = Long.MIN_VALUE;
+    private long queueTimeoutNs;
+
+    /** The most requests at one server, in this period and in the previous one. */
+    private int peak;
+
+    private int previousPeak;
+    private long uses;
+
+    /** The granted tickets whose slots have not reached a request yet. */
+    private long credit;
+
+    volatile boolean keeps;
+    private boolean hasTickets;
+    private boolean isBrief;
+    private boolean isGone;
+    private RejectReason cause = RejectReason.NO_SERVER;
+    private long limitCurrent;
+    private long limitAllowed;
+
+    Borrower(final Borrowing owner, final String function, final long handle) {
+        this.owner = owner;
+        this.function = function;
+        this.handle = handle;
+    }
+
+    // ---- requests
+
+    LentServer take(final SlotRequest request, final long nowNs) {
+        mayWait = request.mayWait;
+        final LentServer server =
+                request.keyHash == 0 ? takeAny(request, nowNs) : keyed.place(request, nowNs);
+        if (server != null) {
+            occupy(server, nowNs);
+        }
+        return server;
+    }
+
+    /** Returns the least busy server that has a slot at hand, or queues the request. */
+    LentServer takeAny(final SlotRequest request, final long nowNs) {
+        final LentServer server = waiting.isEmpty() ? choose(nowNs) : null;
+        if (server == null) {
+            enqueue(request, nowNs);
+        }
+        return server;
+    }
+
+    void enqueue(final SlotRequest request, final long nowNs) {
+        mayWait = request.mayWait;
+        request.borrower = this;
+        request.stamp = nextStamp();
+        waiting.add(request);
+        dueAt(deadlineNs(request));
+        reportQueue(nowNs);
+    }
+
+    void withdraw(final SlotRequest request, final long nowNs) {
+        request.borrower = null;
+        if (!keyed.remove(request)) {
+            waiting.remove(request);
+            reportQueue(nowNs);
+        }
+    }
+
+    /** Removes all waiting requests, and returns them. */
+    List<SlotRequest> takeWaiting() {
+        final List<SlotRequest> all = new ArrayList<>(keyed.waiting);
+        all.forEach(keyed::remove);
+        all.addAll(waiting);
+        waiting.clear();
+        all.forEach(request -> request.borrower = null);
+        return all;
+    }
+
+    private long deadlineNs(final SlotRequest request) {
+        return request.arrivedNs + (queueTimeoutNs == 0 ? request.waitNs : queueTimeoutNs);
+    }
+
+    private LentServer choose(final long nowNs) {
+        LentServer best = null;
+        for (int i = 0; i < servers.size(); i++) {
+            final LentServer server = servers.get(i);
+            if (mayUse(server, nowNs) && (best == null || isBefore(server, best))) {
+                best = server;
+            }
+        }
+        return best;
+    }
+
+    private static boolean isBefore(final LentServer server, final LentServer other) {
+        final int difference = server.busy * other.slots - other.busy * server.slots;
+        return difference < 0 || difference == 0 && server.usedAt < other.usedAt;
+    }
+
+    boolean mayUse(final LentServer server, final long nowNs) {
+        return server.idle() > 0
+                && server.slots > 0
+                && nowNs < leaseEndNs
+                && (server.fresh > 0 || mayKeep(server, nowNs));
+    }
+
+    private boolean mayKeep(final LentServer server, final long nowNs) {
+        return keeps || isBrief && nowNs < server.turnEndNs;
+    }
+
+    private void occupy(final LentServer server, final long nowNs) {
+        server.busy++;
+        server.fresh = Math.max(0, server.fresh - 1);
+        server.lowestIdle = Math.min(server.lowestIdle, server.idle());
+        server.usedAt = ++uses;
+        peak = Math.max(peak, server.busy);
+        change(server, nowNs);
+    }
+
+    void hand(final SlotRequest request, final LentServer server, final long nowNs) {
+        request.borrower = null;
+        occupy(server, nowNs);
+        request.onSlot(server);
+    }
+
+    static void refuse(final SlotRequest request, final EndReason reason) {
+        request.borrower = null;
+        request.onRefusal(reason, new Rejection());
+    }
+
+    // ---- slots
+
+    void release(
+            final LentServer server,
+            final long tookNs,
+            final boolean isWhole,
+            final ServerReport report,
+            final long nowNs) {
+        server.busy--;
+        if (tookNs >= 0) {
+            server.requests++;
+            failed += isWhole ? 0 : 1;
+            busyNs += tookNs;
+            isBrief = tookNs < TURN_NS;
+            server.isUnreachable = false;
+            server.isReachedByWorker = false;
+        }
+        if (report != ServerReport.NONE) {
+            // The balancer is about to recall them, and no request should meet the server
+            // meanwhile.
+            server.due = report == ServerReport.UNREACHABLE ? server.granted : server.due;
+            server.isUnreachable |= report == ServerReport.UNREACHABLE;
+            server.report = report;
+            sendAt(nowNs);
+        }
+        change(server, nowNs);
+        settle(server, nowNs);
+    }
+
+    /** Returns, uses or keeps the idle slots of a server. */
+    private void settle(final LentServer server, final long nowNs) {
+        giveBack(server, (int) Math.min(server.idle(), server.due - server.returned), nowNs);
+        keyed.serve(server, nowNs);
+        serveQueue(nowNs);
+        server.fresh = 0;
+        if (!mayKeep(server, nowNs) || server.slots == 0) {
+            giveBack(server, server.idle(), nowNs);
+        } else if (trimAtNs == NEVER && surplus(server) > 0) {
+            trimLater(nowNs);
+        }
+    }
+
+    private void serveQueue(final long nowNs) {
+        while (!waiting.isEmpty()) {
+            final LentServer server = choose(nowNs);
+            if (server == null) {
+                return;
+            }
+            final SlotRequest request = waiting.iterator().next();
+            if (credit > 0) {
+                credit--;
+                waiting.remove(request);
+            } else {
+                pass(request, nowNs);
+            }
+            hand(request, server, nowNs);
+        }
+        credit = 0;
+    }
+
+    /** Takes the oldest request out of the queue, although its ticket was not granted. */
+    private void pass(final SlotRequest request, final long nowNs) {
+        waiting.remove(request);
+        if (request.stamp <= sentStamp) {
+            passed++;
+            reportQueue(nowNs);
+        }
+    }
+
+    private void giveBack(final LentServer server, final int slots, final long nowNs) {
+        if (slots > 0) {
+            server.returned += slots;
+            server.lowestIdle = Math.min(server.lowestIdle, server.idle());
+            change(server, nowNs);
+            sendAt(isBrief ? Math.max(nowNs, sentAtNs() + PACE_NS) : nowNs);
+        }
+    }
+
+    /** Returns the slots to hold ahead of need. Others stay free, should this client die. */
+    int wanted(final LentServer server) {
+        final int most = Math.max(peak, previousPeak);
+        return keeps && most > 0 ? Math.min(server.slots / 2, 1 + most * 3 / 2) : 0;
+    }
+
+    private int surplus(final LentServer server) {
+        return Math.min(server.idle(), server.held() - wanted(server));
+    }
+
+    private void trimLater(final long nowNs) {
+        trimAtNs = nowNs + TURN_NS;
+        dueAt(trimAtNs);
+        servers.forEach(server -> server.lowestIdle = server.idle());
+    }
+
+    private void trim(final long nowNs) {
+        trimAtNs = NEVER;
+        boolean hasSurplus = false;
+        for (final LentServer server : servers) {
+            giveBack(
+                    server,
+                    mayKeep(server, nowNs)
+                            ? Math.min(server.lowestIdle, surplus(server))
+                            : server.idle(),
+                    nowNs);
+            hasSurplus |= surplus(server) > 0;
+        }
+        if (hasSurplus) {
+            trimLater(nowNs);
+        }
+    }
+
+    private void endPeakPeriod(final long nowNs) {
+        peakEndNs = nowNs + PEAK_NS;
+        previousPeak = peak;
+        peak = servers.stream().mapToInt(server -> server.busy).max().orElse(0);
+        if (trimAtNs == NEVER && servers.stream().anyMatch(server -> surplus(server) > 0)) {
+            trimLater(nowNs);
+        }
+    }
+
+    // ---- messages to the balancer
+
+    /** Returns a lower bound of the next message's stamp. */
+    long nextStamp() {
+        return sentStamp + 1;
+    }
+
+    boolean lacksLoans() {
+        return lacksUntil != 0;
+    }
+
+    private long sentAtNs() {
+        return sentStamp == 0 ? Long.MIN_VALUE / 2 : originNs + sentStamp;
+    }
+
+    private void change(final LentServer server, final long nowNs) {
+        server.changedAfter = sentStamp;
+        if (sendAtNs == NEVER) {
+            sendAt(Math.max(nowNs, sentAtNs() + PULSE_NS));
+        }
+    }
+
+    private void reportQueue(final long nowNs) {
+        final long pauseNs = keeps ? (hasTickets ? QUEUE_REPORT_NS : 0) : (isBrief ? PACE_NS : 0);
+        sendAt(Math.max(nowNs, sentAtNs() + pauseNs));
+    }
+
+    void sendAt(final long atNs) {
+        sendAtNs = Math.min(sendAtNs, atNs);
+        dueAt(atNs);
+    }
+
+    void dueAt(final long atNs) {
+        dueNs = Math.min(dueNs, atNs);
+    }
+
+    void resync(final long nowNs) {
+        lacksUntil = nextStamp();
+        if (isActive()) {
+            sendAt(nowNs);
+        }
+    }
+
+    int poll(final long nowNs, final LoanProtocol.Session session, final BorrowWriter writer) {
+        dueNs = NEVER;
+        if (nowNs >= peakEndNs) {
+            endPeakPeriod(nowNs);
+        }
+        if (nowNs >= trimAtNs) {
+            trim(nowNs);
+        }
+        keyed.poll(nowNs);
+        refuseLate(nowNs, session.obstacle());
+        final int work = nowNs >= sendAtNs && send(nowNs, session, writer) ? 1 : 0;
+        dueNs = Math.min(dueNs > nowNs ? dueNs : NEVER, Math.min(sendAtNs, trimAtNs));
+        keyed.waiting.forEach(request -> dueAt(request.retryAtNs));
+        dueAt(waiting.isEmpty() ? NEVER : deadlineNs(waiting.iterator().next()));
+        dueAt(nowNs < fenceNs ? fenceNs : NEVER);
+        return work;
+    }
+
+    private void refuseLate(final long nowNs, final EndReason obstacle) {
+        while (!waiting.isEmpty()) {
+            final SlotRequest request = waiting.iterator().next();
+            if (obstacle == EndReason.NONE && nowNs < deadlineNs(request)) {
+                return;
+            }
+            pass(request, nowNs);
+            if (obstacle != EndReason.NONE || acknowledged < request.stamp) {
+                refuse(request, obstacle == EndReason.NONE ? EndReason.UNAVAILABLE : obstacle);
+            } else {
+                reject(request, RejectReason.DEADLINE, cause);
+            }
+        }
+    }
+
+    private void reject(
+            final SlotRequest request, final RejectReason reason, final RejectReason awaited) {
+        request.borrower = null;
+        final long retryAfterNs = awaited == RejectReason.NONE ? RETRY_AFTER_NS : 0;
+        final Rejection details =
+                new Rejection()
+                        .set(reason, awaited, retryAfterNs, functionId, limitCurrent, limitAllowed);
+        request.onRefusal(details.reason(), details);
+    }
+
+    private boolean send(
+            final long nowNs, final LoanProtocol.Session session, final BorrowWriter writer) {
+        if (isGone || session.clientId() == 0 || session.featureLevel() < ServerLimits.POOL_LEVEL) {
+            sendAtNs = isGone || !isActive() ? NEVER : nowNs + PULSE_NS;
+            return false;
+        }
+        originNs = sentStamp == 0 ? nowNs - 1 : originNs;
+        final long stamp = Math.max(nextStamp(), nowNs - originNs);
+        listed.clear();
+        for (final LentServer server : servers) {
+            if (isUnacknowledged(server) || server.needed > 0 || wanted(server) > server.held()) {
+                if (listed.size() < ServerLimits.PER_FUNCTION) {
+                    listed.add(server);
+                } else {
+                    server.changedAfter =
+                            stamp; // Some have been detached, which the balancer will say.
+                }
+            }
+        }
+        if (!writer.send(
+                session, this, stamp, listed, stamp - acknowledged >= PULSE_NS || lacksLoans())) {
+            sendAtNs = nowNs + PACE_NS;
+            return false;
+        }
+        sentStamp = stamp;
+        hasTickets = !waiting.isEmpty();
+        askedStamp =
+                hasTickets || !keyed.waiting.isEmpty() || peak + previousPeak > 0
+                        ? stamp
+                        : askedStamp;
+        listed.forEach(server -> server.report = ServerReport.NONE);
+        sendAtNs = isActive() ? nowNs + PULSE_NS : NEVER;
+        return true;
+    }
+
+    private boolean isUnacknowledged(final LentServer server) {
+        return server.changedAfter >= acknowledged;
+    }
+
+    private boolean isActive() {
+        boolean isActive =
+                !waiting.isEmpty()
+                        || !keyed.waiting.isEmpty()
+                        || peak + previousPeak > 0
+                        || askedStamp >= acknowledged
+                        || lacksLoans() && sentStamp > 0;
+        for (int i = 0; i < servers.size() && !isActive; i++) {
+            isActive = servers.get(i).held() > 0 || isUnacknowledged(servers.get(i));
+        }
+        return isActive;
+    }
+
+    /** Returns whether the balancer has forgotten this borrower, or will without further word. */
+    boolean isSpent(final long nowNs) {
+        return nowNs >= fenceNs && (isGone || !isActive());
+    }
+
+    void close(final long nowNs, final LoanProtocol.Session session, final BorrowWriter writer) {
+        takeWaiting().forEach(request -> refuse(request, EndReason.CLIENT_CLOSED));
+        keeps = false;
+        leaseEndNs = Long.MIN_VALUE;
+        servers.forEach(server -> giveBack(server, server.idle(), nowNs));
+        if (id != 0) {
+            send(nowNs, session, writer);
+        }
+    }
+
+    // ---- messages from the balancer
+
+    void onLoan(final LoanDecoder message, final long nowNs) {
+        if (isGone) {
+            return;
+        }
+        if (message.borrowerId() == 0 || id != 0 && message.borrowerId() != id) {
+            onGone(message.reason(), nowNs);
+            return;
+        }
+        final long stamp = Math.min(message.stamp(), sentStamp);
+        id = message.borrowerId();
+        functionId = message.functionId();
+        acknowledged = Math.max(acknowledged, stamp);
+        timeoutNs = message.timeoutNs();
+        leaseEndNs = Math.max(leaseEndNs, originNs + stamp + message.leaseNs());
+        fenceNs = Math.max(fenceNs, originNs + stamp + message.leaseNs() + timeoutNs);
+        credit += Math.max(0, message.ticketsGranted() - ticketsSeen);
+        ticketsSeen = Math.max(ticketsSeen, message.ticketsGranted());
+        hasTickets = stamp == sentStamp ? message.tickets() > 0 : hasTickets;
+        final boolean kept = keeps;
+        keeps = message.keeps() == BooleanType.TRUE;
+        if (message.serverId() == 0) {
+            onState(message, stamp, nowNs);
+        } else {
+            onServer(message, stamp, nowNs);
+        }
+        if (kept && !keeps) {
+            servers.forEach(server -> settle(server, nowNs));
+            sendAt(nowNs);
+        }
+        serveQueue(nowNs);
+        if (waiting.size() != message.tickets() && stamp == sentStamp && credit == 0) {
+            sendAt(Math.max(nowNs, sentAtNs() + (keeps && hasTickets ? QUEUE_REPORT_NS : PACE_NS)));
+        }
+    }
+
+    private void onGone(final RejectReason reason, final long nowNs) {
+        // A revoked key ends no request at once, but the lease is renewed no more.
+        fenceNs = reason == RejectReason.NOT_ALLOWED ? fenceNs : Long.MIN_VALUE;
+        leaseEndNs = Long.MIN_VALUE;
+        isGone = true;
+        dueAt(nowNs);
+        if (id == 0 || reason == RejectReason.NOT_ALLOWED) {
+            leaveToWorkers(reason, nowNs);
+        }
+        owner.replace(this, nowNs);
+    }
+
+    /** The way through a worker also has the errors for a missing function or a missing right. */
+    private void leaveToWorkers(final RejectReason reason, final long nowNs) {
+        owner.leaveToWorkers(
+                function, nowNs + (reason == RejectReason.UNKNOWN_FUNCTION ? 0 : UNLENT_NS));
+    }
+
+    private void onState(final LoanDecoder message, final long stamp, final long nowNs) {
+        if (lacksLoans() && stamp >= lacksUntil) {
+            lacksUntil = 0;
+            knowsServers = true;
+        }
+        final RejectReason reason = message.reason();
+        if (reason == RejectReason.UNKNOWN_FUNCTION) {
+            owner.replace(this, nowNs); // The name may have been given to a new function.
+        } else if (reason == RejectReason.NO_LABELLED_WORKER) {
+            leaveToWorkers(reason, nowNs);
+        } else if (reason != RejectReason.NONE || message.cause() != RejectReason.NONE) {
+            cause = reason == RejectReason.NONE ? message.cause() : cause;
+            limitCurrent = message.limitCurrent();
+            limitAllowed = message.limitAllowed();
+            rejectBeyond(
+                    reason == RejectReason.NONE ? Long.MAX_VALUE : message.tickets() + credit,
+                    stamp,
+                    reason);
+        }
+        if (knowsServers) {
+            keyed.onResponse(null, stamp, false, nowNs);
+        }
+    }
+
+    /** Rejects the requests that the message with this stamp has counted, beyond the first ones. */
+    private void rejectBeyond(final long accepted, final long stamp, final RejectReason reason) {
+        if (waiting.size() <= accepted) {
+            return;
+        }
+        final List<SlotRequest> refused =
+                waiting.stream().filter(request -> request.stamp <= stamp).skip(accepted).toList();
+        for (final SlotRequest request : refused) {
+            waiting.remove(request);
+            reject(request, reason, RejectReason.NONE);
+        }
+    }
+
+    private void onServer(final LoanDecoder message, final long stamp, final long nowNs) {
+        LentServer server = byId.get(message.serverId());
+        if (server == null && message.codeLength() == 0) {
+            // Its description was lost, and the resync for that gap brings all of it.
+            return;
+        }
+        if (server == null) {
+            server = new LentServer(this, message.serverId());
+            byId.put(server.id, server);
+            servers.add(server);
+        }
+        final boolean mayRetry = message.mayRetry() == BooleanType.TRUE;
+        server.isReachedByWorker |=
+                server.isUnreachable && server.slots == 0 && message.slots() > 0;
+        server.slots = message.slots();
+        server.due = Math.max(server.due, message.due());
+        if (message.granted() > server.granted) {
+            server.fresh = (int) (message.granted() - server.granted);
+            server.granted = message.granted();
+            server.turnEndNs = nowNs + TURN_NS;
+            change(server, nowNs);
+        }
+        if (message.isGone() == BooleanType.TRUE) {
+            servers.remove(byId.remove(server.id));
+            findQueueTimeout();
+        } else if (message.codeLength() > 0) {
+            server.describe(message.code());
+            findQueueTimeout();
+        }
+        settle(server, nowNs);
+        keyed.onResponse(server, stamp, mayRetry, nowNs);
+    }
+
+    private void findQueueTimeout() {
+        queueTimeoutNs =
+                servers.stream()
+                        .mapToLong(server -> server.address().options().queueTimeout().toNanos())
+                        .max()
+                        .orElse(0);
+        dueAt(waiting.isEmpty() ? NEVER : deadlineNs(waiting.iterator().next()));
+    }
+}

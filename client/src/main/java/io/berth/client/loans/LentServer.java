@@ -1,0 +1,103 @@
+package io.berth.client.loans;
+
+import io.berth.schemas.protocol.ServerReport;
+import io.berth.wire.ServerAddress;
+import io.berth.wire.StickyKey;
+
+/** A server, and the client's loan of its slots. {@link Borrowing}'s lock guards the fields. */
+public final class LentServer {
+    final Borrower borrower;
+    final long id;
+
+    /** What keys are hashed with. */
+    long home;
+
+    /** The server's slots, or 0 while it is out of service. */
+    volatile int slots;
+
+    long granted;
+    long returned;
+    long due;
+    long requests;
+    int busy;
+
+    /** The slots of the current grant, which may be used once whatever the balancer recalls. */
+    int fresh;
+
+    /** The requests that wait for this server because of their keys. */
+    int needed;
+
+    /** The fewest idle slots since surplus ones were last returned. */
+    int lowestIdle;
+
+    long turnEndNs = Long.MIN_VALUE;
+
+    /** Orders equally busy servers by their last request. */
+    long usedAt;
+
+    /** The balancer knows all of the loan once it has acknowledged a higher stamp. */
+    long changedAfter = -1;
+
+    ServerReport report = ServerReport.NONE;
+
+    /** Whether the last request could not connect, and whether a worker could afterwards. */
+    boolean isUnreachable;
+
+    boolean isReachedByWorker;
+
+    private volatile ServerAddress address;
+
+    /** What the user of the slots keeps for this server, such as its connections. */
+    public volatile Object attachment;
+
+    LentServer(final Borrower borrower, final long id) {
+        this.borrower = borrower;
+        this.id = id;
+    }
+
+    void describe(final String code) {
+        final ServerAddress described = ServerAddress.ofCode(code);
+        if (!described.equals(address)) {
+            address = described;
+            home = StickyKey.hash(described.url());
+        }
+    }
+
+    int held() {
+        return (int) (granted - returned);
+    }
+
+    int idle() {
+        return held() - busy;
+    }
+
+    /** Returns the server's address and options. It is the same object until they change. */
+    public ServerAddress address() {
+        return address;
+    }
+
+    /** Returns the server's slots, or 0 if it is out of service. */
+    public int slots() {
+        return slots;
+    }
+
+    /** Returns whether the client holds any of its slots, which may be out of date at once. */
+    public boolean isHeld() {
+        return granted != returned;
+    }
+
+    /** Returns whether other clients have lately waited for the function's slots. */
+    public boolean isContended() {
+        return !borrower.keeps;
+    }
+
+    /** Returns the function's timeout. */
+    public long timeoutNs() {
+        return borrower.timeoutNs;
+    }
+
+    /** Returns whether every request must be closed, because its slot is about to be lent anew. */
+    public boolean isOver(final long nowNs) {
+        return nowNs >= borrower.fenceNs;
+    }
+}

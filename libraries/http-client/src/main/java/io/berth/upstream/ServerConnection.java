@@ -1,0 +1,357 @@
+package io.berth.upstream;
+
+import io.berth.wire.PassThrough;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoop;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpMessage;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpRequestEncoder;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseDecoder;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http2.Http2StreamChannel;
+import io.netty.handler.codec.http2.Http2StreamFrameToHttpObjectCodec;
+import io.netty.handler.codec.http2.HttpConversionUtil;
+import io.netty.util.CharsetUtil;
+import io.netty.util.ReferenceCountUtil;
+import java.net.InetAddress;
+
+/**
+ * A connection to a server that carries one request at a time, or a stream of HTTP/2 that carries
+ * one in all. Runs on the event loop.
+ */
+public final class ServerConnection extends ChannelInboundHandlerAdapter {
+    /**
+     * Receives the response to a request. Either {@link #onEnd} or {@link #onBroken} comes last.
+     */
+    public interface Listener {
+        /** Receives a 1xx response other than 101. */
+        default void onInterim(final HttpResponse head) {}
+
+        void onHead(HttpResponse head);
+
+        /** Receives a part of the body, or bytes of a WebSocket. It is released afterwards. */
+        default void onContent(final HttpContent part) {}
+
+        /** All bytes that have arrived so far were passed on, and more are to come. */
+        default void onPause() {}
+
+        /** The server has taken enough of the request for more to be written. */
+        default void onWritable() {}
+
+        void onEnd();
+
+        void onBroken(String reason);
+    }
+
+    /** The most bytes of one read, which a caller who does not read keeps in memory. */
+    static final int MAX_READ = 128 << 10;
+
+    final InetAddress address;
+
+    /** The status of the current response, or 0 until its head has arrived. */
+    int status;
+
+    /** Whether all of the request has been written. */
+    boolean isSent;
+
+    /** The longest time between two parts of the response. */
+    long longestGapNs;
+
+    /** When the connection was last given back for reuse. Only its pool uses this. */
+    public long idleSinceNs;
+
+    private final Channel channel;
+    private Listener listener;
+    private long partNs;
+    private boolean isHeadRequest;
+    private boolean mayUpgrade;
+    private boolean isInformational;
+    private boolean isReusable;
+
+    ServerConnection(final InetAddress address, final Channel channel) {
+        this.address = address;
+        this.channel = channel;
+        isReusable = !isStream();
+    }
+
+    /** Adds the codec and this handler to the new channel. */
+    ServerConnection install() {
+        if (isStream()) {
+            channel.pipeline().addLast(new Http2StreamFrameToHttpObjectCodec(false), this);
+        } else {
+            channel.pipeline().addLast(new Encoder(), new Decoder(), this);
+        }
+        return this;
+    }
+
+    boolean isStream() {
+        return channel instanceof Http2StreamChannel;
+    }
+
+    EventLoop loop() {
+        return channel.eventLoop();
+    }
+
+    /** Returns whether it can take another request. */
+    public boolean isOpen() {
+        return isReusable && channel.isActive();
+    }
+
+    /** Returns whether the server has closed it although it announced no such thing. */
+    public boolean isClosedByServer() {
+        return isReusable && !channel.isActive();
+    }
+
+    public void whenClosed(final Runnable action) {
+        channel.closeFuture().addListener(closed -> action.run());
+    }
+
+    /**
+     * Sends a request, or its head. Unless it is whole, the caller must write the rest and flush.
+     */
+    public void send(final HttpRequest request, final Listener receiver) {
+        listener = receiver;
+        status = 0;
+        longestGapNs = 0;
+        partNs = 0;
+        isSent = false;
+        isHeadRequest = request.method().equals(HttpMethod.HEAD);
+        mayUpgrade = request.headers().contains(HttpHeaderNames.UPGRADE);
+        write(request);
+    }
+
+    /** Writes a part of the request, and releases it. The last part is flushed. */
+    public void write(final HttpObject part) {
+        if (isTunnel()) {
+            channel.write(((HttpContent) part).content(), channel.voidPromise());
+        } else if (part instanceof LastHttpContent) {
+            isSent = true;
+            channel.writeAndFlush(part);
+        } else {
+            // A server may respond and close first. The write then fails, but the response counts.
+            channel.write(part);
+        }
+    }
+
+    public void flush() {
+        channel.flush();
+    }
+
+    public boolean isWritable() {
+        return channel.isWritable();
+    }
+
+    private boolean isTunnel() {
+        return status == HttpResponseStatus.SWITCHING_PROTOCOLS.code();
+    }
+
+    /** Stops or resumes reading, so that a slow reader holds the server back. */
+    public void setReading(final boolean isReading) {
+        if (isReading && !channel.config().isAutoRead()) {
+            partNs = 0; // The pause was not the server's.
+        }
+        channel.config().setAutoRead(isReading);
+    }
+
+    void listen(final Listener receiver) {
+        listener = receiver;
+    }
+
+    /** Tells the server that its caller has left, and reads on until it ends or closes. */
+    void shutDownOutput() {
+        isReusable = false;
+        setReading(true);
+        // This bypasses TLS, because version 1.2 would close both directions.
+        channel.pipeline()
+                .firstContext()
+                .writeAndFlush(Unpooled.EMPTY_BUFFER)
+                .addListener(written -> ((DuplexChannel) channel).shutdownOutput());
+    }
+
+    /** Closes the connection or resets the stream, and tells the listener nothing. */
+    public void close() {
+        listener = null;
+        isReusable = false;
+        channel.close();
+    }
+
+    @Override
+    public void channelRead(final ChannelHandlerContext context, final Object message) {
+        try {
+            if (listener == null) {
+                close();
+            } else if (message instanceof final HttpObject part) {
+                read(part);
+            } else if (isTunnel()) {
+                listener.onContent(new DefaultHttpContent((ByteBuf) message));
+            }
+        } finally {
+            ReferenceCountUtil.release(message);
+        }
+    }
+
+    private void read(final HttpObject part) {
+        if (part.decoderResult().isFailure()) {
+            breakOff(
+                    "its response is cut off or is not HTTP: "
+                            + part.decoderResult().cause().getMessage());
+            return;
+        }
+        if (part instanceof final HttpResponse head) {
+            readHead(head);
+        }
+        if (part instanceof final HttpContent content && !isInformational && listener != null) {
+            final Listener receiver = listener;
+            final boolean isLast = part instanceof LastHttpContent;
+            if (isLast) {
+                end();
+            }
+            receiver.onContent(content);
+            if (isLast) {
+                receiver.onEnd();
+            }
+        }
+    }
+
+    private void readHead(final HttpResponse head) {
+        final int code = head.status().code();
+        isInformational = code < HttpResponseStatus.OK.code();
+        if (isStream()) {
+            head.headers().remove(HttpConversionUtil.ExtensionHeaderNames.STREAM_ID.text());
+        }
+        if (code < HttpResponseStatus.CONTINUE.code() || code > 999) {
+            breakOff("it returned the status " + code);
+        } else if (code == HttpResponseStatus.SWITCHING_PROTOCOLS.code()) {
+            upgrade(head);
+        } else if (isInformational) {
+            listener.onInterim(head);
+        } else {
+            status = code;
+            // After an exception, some servers close the connection without announcing it.
+            isReusable &=
+                    HttpUtil.isKeepAlive(head)
+                            && code != HttpResponseStatus.INTERNAL_SERVER_ERROR.code();
+            listener.onHead(head);
+        }
+    }
+
+    private void upgrade(final HttpResponse head) {
+        if (!mayUpgrade
+                || !head.headers()
+                        .containsValue(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true)) {
+            breakOff("it switched to another protocol");
+            return;
+        }
+        status = head.status().code();
+        isReusable = false;
+        channel.pipeline().remove(Encoder.class); // The decoder passes the further bytes on.
+        listener.onHead(head);
+    }
+
+    private void end() {
+        listener = null;
+        // A server that responds early would take the rest of the body for the next request.
+        if (isStream() && isSent) {
+            return;
+        }
+        if (!isReusable
+                || !isSent
+                || channel.bytesBeforeUnwritable()
+                        < channel.config().getWriteBufferHighWaterMark()) {
+            close();
+        } else {
+            setReading(true);
+        }
+    }
+
+    @Override
+    public void channelReadComplete(final ChannelHandlerContext context) {
+        if (listener != null) {
+            if (status != 0) {
+                final long nowNs = System.nanoTime();
+                longestGapNs = partNs == 0 ? longestGapNs : Math.max(longestGapNs, nowNs - partNs);
+                partNs = nowNs;
+            }
+            listener.onPause();
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(final ChannelHandlerContext context) {
+        if (listener != null && channel.isWritable()) {
+            listener.onWritable();
+        }
+    }
+
+    @Override
+    public void channelInactive(final ChannelHandlerContext context) {
+        final Listener receiver = listener;
+        if (receiver != null && isTunnel()) {
+            listener = null;
+            receiver.onContent(LastHttpContent.EMPTY_LAST_CONTENT);
+            receiver.onEnd();
+        } else if (receiver != null) {
+            breakOff(isStream() ? "it reset the stream" : "it closed the connection");
+        }
+    }
+
+    @Override
+    public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause) {
+        breakOff("the connection failed: " + ServerDialer.explain(cause));
+    }
+
+    private void breakOff(final String reason) {
+        final Listener broken = listener;
+        close();
+        if (broken != null) {
+            broken.onBroken(reason);
+        }
+    }
+
+    /** Writes the target's bytes as they came, where Netty would encode them in UTF-8 again. */
+    private static final class Encoder extends HttpRequestEncoder {
+        private static final byte[] VERSION = " HTTP/1.1\r\n".getBytes(CharsetUtil.US_ASCII);
+
+        @Override
+        protected void encodeInitialLine(final ByteBuf to, final HttpRequest request) {
+            ByteBufUtil.copy(request.method().asciiName(), to);
+            to.writeByte(' ').writeCharSequence(request.uri(), CharsetUtil.ISO_8859_1);
+            to.writeBytes(VERSION);
+        }
+    }
+
+    private final class Decoder extends HttpResponseDecoder {
+        Decoder() {
+            super(
+                    new HttpDecoderConfig()
+                            // Netty counts a header without its line end, so a passed head can be
+                            // half as long again.
+                            .setMaxHeaderSize(PassThrough.MAX_HEAD / 2)
+                            .setMaxChunkSize(Integer.MAX_VALUE)
+                            // The response is written anew, so no caller sees these irregularities.
+                            .setStrictLineParsing(false)
+                            .setAllowDuplicateContentLengths(true));
+        }
+
+        @Override
+        protected boolean isContentAlwaysEmpty(final HttpMessage message) {
+            return isHeadRequest || super.isContentAlwaysEmpty(message);
+        }
+    }
+}

@@ -1,0 +1,580 @@
+package io.berth.front.proxy;
+
+import io.berth.client.loans.LentServer;
+import io.berth.client.loans.SlotRequest;
+import io.berth.client.protocol.EndReason;
+import io.berth.client.protocol.Rejection;
+import io.berth.front.http.CallEnding;
+import io.berth.front.http.Exchange;
+import io.berth.front.http.PassRecord;
+import io.berth.front.http.Passage;
+import io.berth.front.http.Request;
+import io.berth.front.http.Response;
+import io.berth.schemas.protocol.ServerReport;
+import io.berth.upstream.AbandonedRequest;
+import io.berth.upstream.RequestWriter;
+import io.berth.upstream.ServerConnection;
+import io.berth.upstream.ServerDialer;
+import io.berth.wire.StickyKey;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultLastHttpContent;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.concurrent.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * One request on its way to a server, and its response on the way back. Each side is read only
+ * while the other can be written. It holds a slot until the server is done. Runs on the event loop
+ * of the caller's connection.
+ */
+final class Relay extends SlotRequest implements Passage, ServerConnection.Listener {
+    /** How often a request that has reached no server is sent to another. */
+    private static final int ATTEMPTS = 15;
+
+    private static final long IDLE_NS = TimeUnit.MINUTES.toNanos(10);
+
+    /** A server that is silent for this long does not know the header Expect. */
+    private static final long CONTINUE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private static final long UNREACHABLE_NS = TimeUnit.MINUTES.toNanos(1);
+
+    private static final long MARGIN_NS = TimeUnit.SECONDS.toNanos(2);
+
+    /** Its neighbours in the loop's list. */
+    Relay older;
+
+    Relay newer;
+
+    private final Proxy proxy;
+    private final LoopState state;
+    private final PassedCall call;
+    private final Request request;
+    private final Exchange exchange;
+    private final PassRecord record = new PassRecord();
+
+    private int attempts;
+    private long askedNs;
+
+    /** Null unless it holds a slot. */
+    private LoopPool pool;
+
+    private ServerConnection connection;
+    private AbandonedRequest abandoned;
+    private boolean isReused;
+    private boolean hasWholeBody;
+    private boolean isSent;
+    private boolean hasLeft;
+    private boolean hasResponded;
+    private long sentNs;
+
+    /** When bytes last passed in either direction. */
+    private long activeNs;
+
+    /** Null until the server's head has arrived. */
+    private Response response;
+
+    private long respondedNs;
+    private CompletableFuture<CallEnding> ending;
+
+    /** What has arrived before the head was accepted on another thread; null afterwards. */
+    private List<HttpContent> early;
+
+    private boolean isBegun;
+    private boolean isLogged;
+
+    Relay(final Proxy proxy, final LoopState state, final PassedCall call) {
+        super(StickyKey.hash(call.key()), proxy.waitNs, proxy.mayWait);
+        this.proxy = proxy;
+        this.state = state;
+        this.call = call;
+        request = call.request();
+        exchange = request.exchange();
+    }
+
+    void start() {
+        final long nowNs = System.nanoTime();
+        if (!proxy.borrowing.mayBorrow(call.function(), nowNs)) {
+            call.passToWorker();
+            return;
+        }
+        hasWholeBody = request.hasWholeBody();
+        record.requestBytes = request.body().length;
+        request.passed(record);
+        exchange.passTo(this);
+        if (!hasLeft) {
+            ask(nowNs);
+        }
+    }
+
+    // ---- the slot
+
+    private void ask(final long nowNs) {
+        askedNs = nowNs;
+        final LentServer server = proxy.borrowing.take(call.function(), this, nowNs);
+        if (server != null) {
+            begin(server, nowNs);
+        }
+    }
+
+    @Override
+    protected void onSlot(final LentServer server) {
+        state.loop.execute(() -> begin(server, System.nanoTime()));
+    }
+
+    @Override
+    protected void onRefusal(final EndReason reason, final Rejection details) {
+        state.loop.execute(() -> refuse(reason, details));
+    }
+
+    @Override
+    protected void onNotLent() {
+        state.loop.execute(this::leaveToWorker);
+    }
+
+    private void refuse(final EndReason reason, final Rejection details) {
+        if (!hasResponded) {
+            hasResponded = true;
+            record.queuedNs += System.nanoTime() - askedNs;
+            record.reason = reason.name();
+            call.refuse(reason, details);
+        }
+    }
+
+    private void leaveToWorker() {
+        if (!hasResponded) {
+            hasResponded = true;
+            request.passed(null);
+            call.passToWorker();
+        }
+    }
+
+    private void begin(final LentServer server, final long nowNs) {
+        record.queuedNs += hasLeft ? 0 : nowNs - askedNs;
+        pool = ServerPool.of(server).on(state);
+        sentNs = nowNs;
+        activeNs = nowNs;
+        state.add(this);
+        if (hasLeft) {
+            release(ServerReport.NONE, nowNs);
+        } else if (!proxy.mayDial(pool.pool)) {
+            release(ServerReport.NONE, nowNs);
+            leaveAllToWorkers(nowNs, "its servers are on the workers' loopback address");
+        } else {
+            connection = pool.take(nowNs);
+            isReused = connection != null;
+            if (isReused) {
+                send(nowNs);
+            } else {
+                connect();
+            }
+        }
+    }
+
+    /** Frees the slot of a request that the server has not got. */
+    private void release(final ServerReport report, final long nowNs) {
+        release(-1, false, report, nowNs);
+    }
+
+    private void release(
+            final long tookNs, final boolean isWhole, final ServerReport report, final long nowNs) {
+        final LoopPool used = pool;
+        state.remove(this);
+        pool = null;
+        if (connection != null) {
+            used.giveBack(connection, nowNs);
+            connection = null;
+        }
+        proxy.borrowing.release(used.pool.server, tookNs, isWhole, report, nowNs);
+        if (used.pool.idleNs() == 0 && !used.pool.server.isHeld()) {
+            used.closeUnused(nowNs, 0);
+        }
+    }
+
+    // ---- the request
+
+    private void connect() {
+        final LoopPool dialing = pool;
+        final Future<ServerConnection> opened = dialing.open();
+        opened.addListener(
+                done -> {
+                    final long nowNs = System.nanoTime();
+                    if (!done.isSuccess()) {
+                        onUnreachable(ServerDialer.explain(done.cause()), nowNs);
+                        return;
+                    }
+                    connection = opened.getNow();
+                    if (hasLeft || dialing.pool.server.isOver(nowNs)) {
+                        connection.close();
+                        release(ServerReport.NONE, nowNs);
+                        fail(ProxyErrors.BAD_GATEWAY, ProxyErrors.LEASE);
+                        endUnsent(nowNs);
+                    } else {
+                        send(nowNs);
+                    }
+                });
+    }
+
+    private void onUnreachable(final String why, final long nowNs) {
+        final LentServer server = pool.pool.server;
+        final boolean isOnlyHere = proxy.borrowing.isOnlyUnreachableHere(server);
+        release(ServerReport.UNREACHABLE, nowNs);
+        endUnsent(nowNs);
+        if (hasLeft) {
+            return;
+        }
+        if (isOnlyHere) {
+            leaveAllToWorkers(nowNs, "it cannot connect to " + server.address().url() + ": " + why);
+        } else if (++attempts < ATTEMPTS) {
+            ask(nowNs);
+        } else {
+            fail(ProxyErrors.BAD_GATEWAY, "cannot connect: " + why);
+        }
+    }
+
+    /** Ends the first attempt of a request whose second attempt on the same slot was not sent. */
+    private void endUnsent(final long nowNs) {
+        if (record.server != null) {
+            call.onServed(sentNs, nowNs, "the server failed: it closed the connection");
+            record.server = null;
+        }
+    }
+
+    private void leaveAllToWorkers(final long nowNs, final String why) {
+        if (proxy.borrowing.mayBorrow(call.function(), nowNs)) {
+            proxy.log.accept(
+                    "passes the requests of "
+                            + call.function()
+                            + " through workers for a minute, because "
+                            + why);
+        }
+        proxy.borrowing.leaveToWorkers(call.function(), nowNs + UNREACHABLE_NS);
+        leaveToWorker();
+    }
+
+    private void send(final long nowNs) {
+        final HttpRequest head =
+                PassedHeads.requestOf(call, pool.pool, hasWholeBody, record.queuedNs);
+        if (head == null) {
+            connection.close();
+            release(ServerReport.NONE, nowNs);
+            fail(ProxyErrors.BAD_REQUEST, "its path would leave the server's path");
+            return;
+        }
+        if (record.server == null) {
+            call.onSent(nowNs - record.queuedNs, nowNs);
+        }
+        record.server = pool.pool.address.url();
+        sentNs = nowNs;
+        activeNs = nowNs;
+        isSent = hasWholeBody;
+        final ServerConnection used = connection;
+        used.send(head, this);
+        if (!hasWholeBody && used == connection) {
+            if (request.body().length > 0) {
+                used.write(new DefaultHttpContent(Unpooled.wrappedBuffer(request.body())));
+            }
+            used.flush();
+            onWritable();
+        }
+    }
+
+    @Override
+    public void onRequestPart(final HttpContent part) {
+        if (connection == null) {
+            part.release();
+            return;
+        }
+        record.requestBytes += part.content().readableBytes();
+        isSent = part instanceof LastHttpContent;
+        // Servers merge trailers into the headers, where they could pass for Berth's own.
+        connection.write(
+                isSent
+                        ? new DefaultLastHttpContent(part.content(), EmptyHttpHeaders.INSTANCE)
+                        : part);
+        if (isSent) {
+            activeNs = System.nanoTime();
+        } else if (connection != null && !connection.isWritable()) {
+            connection.flush();
+            if (connection != null && !connection.isWritable()) {
+                exchange.setPassing(false);
+            }
+        }
+    }
+
+    @Override
+    public void onRequestPause() {
+        if (connection != null) {
+            activeNs = System.nanoTime();
+            connection.flush();
+        }
+    }
+
+    @Override
+    public void onWritable() {
+        if (connection != null && !hasLeft) {
+            activeNs = System.nanoTime();
+            exchange.setPassing(connection.isWritable());
+        }
+    }
+
+    // ---- the response
+
+    @Override
+    public void onInterim(final HttpResponse head) {
+        exchange.sendInterim(head.status(), PassedHeads.interimOf(head));
+    }
+
+    @Override
+    public void onHead(final HttpResponse head) {
+        response = PassedHeads.responseOf(head, pool.pool);
+        respondedNs = System.nanoTime();
+        activeNs = respondedNs;
+        hasResponded = true;
+        ending = new CompletableFuture<>();
+        request.servedBy(0, 0, ending);
+        call.respond(response);
+        if (!isBegun && !hasLeft) {
+            early = new ArrayList<>();
+            connection.setReading(false);
+        }
+    }
+
+    @Override
+    public void onResponseBegun() {
+        isBegun = true;
+        if (early != null) {
+            final List<HttpContent> parts = early;
+            early = null;
+            parts.forEach(exchange::write);
+            if (pool == null && record.reason != null) {
+                exchange.cutOff();
+            } else {
+                exchange.flush();
+                onCallerWritable();
+            }
+            if (pool == null) {
+                log(System.nanoTime());
+            }
+        }
+    }
+
+    @Override
+    public void onContent(final HttpContent part) {
+        record.responseBytes += part.content().readableBytes();
+        if (part instanceof LastHttpContent) {
+            // The slot is free before the caller has its response, and can send the next request.
+            final long nowNs = System.nanoTime();
+            endAtServer(true, response.status() >= 500, nowNs);
+        }
+        if (early != null) {
+            early.add(part.retain());
+        } else if (!hasLeft) {
+            exchange.write(part.retain());
+            if (connection != null && !hasLeft && !exchange.isWritable()) {
+                exchange.flush();
+                if (connection != null && !hasLeft) {
+                    connection.setReading(exchange.isWritable());
+                }
+            }
+        }
+    }
+
+    @Override
+    public void onPause() {
+        if (isBegun) {
+            activeNs = System.nanoTime();
+            exchange.flush();
+        }
+    }
+
+    @Override
+    public void onCallerWritable() {
+        if (connection != null) {
+            activeNs = System.nanoTime();
+            connection.setReading(true);
+        }
+    }
+
+    @Override
+    public void onEnd() {}
+
+    @Override
+    public void onBroken(final String reason) {
+        final long nowNs = System.nanoTime();
+        if (isReused
+                && response == null
+                && hasWholeBody
+                && RequestWriter.isSafe(HttpMethod.valueOf(request.method()))) {
+            // The server may have closed the idle connection just as the request left.
+            isReused = false;
+            connection = null;
+            connect();
+        } else {
+            fail(ProxyErrors.BAD_GATEWAY, "the server failed: " + reason);
+            endAtServer(false, true, nowNs);
+        }
+    }
+
+    // ---- the end
+
+    private void endAtServer(final boolean isWhole, final boolean isError, final long nowNs) {
+        release(nowNs - sentNs, isWhole, pool.pool.onResponse(isError, nowNs), nowNs);
+        call.onServed(
+                sentNs,
+                nowNs,
+                hasLeft && ProxyErrors.LEFT.equals(record.reason) ? null : record.reason);
+        log(nowNs);
+    }
+
+    /** Responds with an error, or cuts the response off. The server may still have the request. */
+    private void fail(final int status, final String reason) {
+        record.reason = record.reason == null ? reason : record.reason;
+        if (!hasResponded) {
+            hasResponded = true;
+            hasLeft = true;
+            if (status != ProxyErrors.CLIENT_CLOSED && record.server != null) {
+                request.servedBy(0, 0, CallEnding.FAILED.known());
+            }
+            call.respond(ProxyErrors.responseOf(status));
+        } else if (!hasLeft && isBegun) {
+            hasLeft = true;
+            exchange.cutOff();
+        }
+    }
+
+    /** Counts and logs a passed response, once the caller has all that it will get. */
+    private void log(final long nowNs) {
+        if (response != null && early == null && !isLogged) {
+            isLogged = true;
+            ending.complete(
+                    record.reason == null || ProxyErrors.LEFT.equals(record.reason)
+                            ? CallEnding.RETURNED
+                            : CallEnding.FAILED);
+            record.totalNs = nowNs - exchange.beganNs();
+            if (isBegun) {
+                exchange.log(response, respondedNs - exchange.beganNs());
+            }
+        }
+    }
+
+    @Override
+    public void onCallerLeft() {
+        if (hasLeft) {
+            return;
+        }
+        final long nowNs = System.nanoTime();
+        if (pool == null && !hasResponded && askedNs != 0) {
+            proxy.borrowing.withdraw(this, nowNs);
+            record.queuedNs += nowNs - askedNs;
+        }
+        if (early != null) {
+            early.forEach(HttpContent::release);
+            early = null;
+        }
+        hasLeft = hasResponded;
+        if (pool != null || !hasResponded) {
+            fail(ProxyErrors.CLIENT_CLOSED, ProxyErrors.LEFT);
+        }
+        abandon(nowNs);
+    }
+
+    private void abandon(final long nowNs) {
+        log(nowNs);
+        if (connection != null && abandoned == null) {
+            abandoned =
+                    new AbandonedRequest(
+                            connection,
+                            pool.pool.address.options().cancels(),
+                            pool.pool.server.timeoutNs(),
+                            AbandonedRequest.LONGEST_WAIT_NS,
+                            this::onAbandonedEnd);
+        }
+    }
+
+    private void onAbandonedEnd(final AbandonedRequest.End end) {
+        final long nowNs = System.nanoTime();
+        final boolean isKnown =
+                end != AbandonedRequest.End.STOPPED && end != AbandonedRequest.End.UNKNOWN;
+        final boolean isFault = !ProxyErrors.LEFT.equals(record.reason);
+        release(
+                nowNs - sentNs,
+                !isFault,
+                isKnown
+                        ? pool.pool.onResponse(end != AbandonedRequest.End.RESPONDED, nowNs)
+                        : ServerReport.NONE,
+                nowNs);
+        call.onServed(sentNs, nowNs, isFault ? record.reason : null);
+    }
+
+    // ---- timeouts
+
+    boolean isDue(final long nowNs) {
+        return connection != null
+                && (pool.pool.server.isOver(nowNs)
+                        || abandoned == null && nowNs - activeNs >= limitNs());
+    }
+
+    private long limitNs() {
+        final long timeoutNs = pool.pool.server.timeoutNs();
+        if (response == null) {
+            return exchange.awaitsContinue() ? Math.min(CONTINUE_NS, timeoutNs) : timeoutNs;
+        }
+        final long idleNs = pool.pool.address.options().idleTimeout().toNanos();
+        return idleNs != 0 ? idleNs : Math.max(IDLE_NS, timeoutNs);
+    }
+
+    void onDue(final long nowNs, final boolean isStopping) {
+        if (connection == null) {
+            return;
+        }
+        if (isStopping || pool.pool.server.isOver(nowNs)) {
+            if (abandoned != null) {
+                abandoned.cancel();
+            }
+            connection.close();
+            connection = null;
+            fail(
+                    ProxyErrors.BAD_GATEWAY,
+                    isStopping ? "the front end has stopped" : ProxyErrors.LEASE);
+            endUnknown(isStopping, nowNs);
+        } else if (response == null && exchange.awaitsContinue()) {
+            activeNs = nowNs;
+            exchange.sendContinue();
+        } else {
+            final boolean isCallerSlow = response == null && !isSent && connection.isWritable();
+            fail(
+                    isCallerSlow ? ProxyErrors.REQUEST_TIMEOUT : ProxyErrors.GATEWAY_TIMEOUT,
+                    isCallerSlow
+                            ? "the caller sent no more of its body in time"
+                            : response == null
+                                    ? "the server did not respond in time"
+                                    : "the stream was silent for too long");
+            abandon(nowNs);
+        }
+    }
+
+    private void endUnknown(final boolean isStopping, final long nowNs) {
+        call.onServed(sentNs, nowNs, record.reason);
+        log(nowNs);
+        if (isStopping) {
+            // Nothing shows that the server is done, so the slot stays taken until its loan
+            // expires.
+            state.remove(this);
+        } else {
+            // The server needs as long to notice as the balancer would have allowed it.
+            state.loop.schedule(
+                    () -> release(nowNs - sentNs, false, ServerReport.NONE, System.nanoTime()),
+                    MARGIN_NS,
+                    TimeUnit.NANOSECONDS);
+        }
+    }
+}
