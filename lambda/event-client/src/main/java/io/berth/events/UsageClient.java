@@ -67,7 +67,7 @@ public final class UsageClient {
                         UsageGap[].class));
     }
 
-    /** Stores a worker's report, which needs a worker's key. */
+    /** Stores a report, which needs the key of its worker or of a front end. */
     public void report(final UsageReport report) {
         store.change(Operation.REPORT_USAGE, report);
     }

@@ -8,7 +8,6 @@ import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.control.AnyNode;
 import io.berth.control.activity.Activity;
-import io.berth.control.activity.ActivityQuery;
 import io.berth.control.requests.HttpQuery;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
@@ -307,7 +306,7 @@ public final class FunctionsCommand {
             try {
                 final AnyNode nodes = connection.anyNode();
                 final String name = function.name().replaceFirst(":[^:]*$", "");
-                final Activity activity = new ActivityQuery(function.tenant(), name).ask(nodes);
+                final Activity activity = new HttpQuery(function.tenant(), name).askForCalls(nodes);
                 report.put("lastHour", ActivityText.print(activity, out));
                 ActivityText.throttles(nodes, function.tenant(), name)
                         .ifPresent(

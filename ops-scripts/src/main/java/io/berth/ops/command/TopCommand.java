@@ -3,8 +3,8 @@ package io.berth.ops.command;
 import io.berth.concurrent.Await;
 import io.berth.concurrent.Cleanup;
 import io.berth.control.AnyNode;
-import io.berth.control.activity.ActivityQuery;
 import io.berth.control.activity.VersionActivity;
+import io.berth.control.requests.HttpQuery;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ConnectOptions;
 import io.berth.ops.cli.WritingCommand;
@@ -74,7 +74,7 @@ public final class TopCommand extends WritingCommand {
     /** Returns nothing if no node responds, which the view already reports. */
     private static List<VersionActivity> activity(final AnyNode nodes) {
         try {
-            return new ActivityQuery("", "").ask(nodes).versions();
+            return new HttpQuery("", "").askForCalls(nodes).versions();
         } catch (final IOException unavailable) {
             return List.of();
         }

@@ -23,6 +23,7 @@ import io.berth.events.Schedule;
 import io.berth.events.ScheduleInfo;
 import io.berth.events.StoreLimits;
 import io.berth.events.Target;
+import io.berth.events.usage.Usage;
 import io.berth.events.usage.UsageReport;
 import io.berth.events.usage.UsageRow;
 import io.berth.node.control.LocalControl;
@@ -125,6 +126,31 @@ class EventStoreTest {
     private static void assertRefused(final Executable request) {
         assertEquals(
                 Outcome.NOT_ALLOWED, assertThrows(EventStoreException.class, request).outcome());
+    }
+
+    @Test
+    void shouldCountAFrontEndsReportOnceAndOnlyForItsTenants() {
+        final EventClient frontEnd = clientOf("front-end-a", KeyRole.OWNER, "blog");
+        final Usage three = new Usage(3, 0, 0, 0, 0);
+        final long nowMs = System.currentTimeMillis();
+        final UsageReport report =
+                new UsageReport(
+                        UUID.randomUUID(),
+                        UsageReport.FRONT_END,
+                        UsageRow.hourOf(nowMs),
+                        nowMs,
+                        UsageReport.End.COMPLETE,
+                        List.of(
+                                new UsageReport.Total("blog", "model", three),
+                                new UsageReport.Total("wiki", "model", three)));
+
+        frontEnd.usage().report(report);
+        frontEnd.usage().report(report);
+
+        final List<UsageRow> rows = new ArrayList<>();
+        Stream.of("blog", "wiki")
+                .forEach(tenant -> store.usage().read(tenant, 0, Long.MAX_VALUE, rows::add));
+        assertEquals(List.of(new UsageRow("blog", "model", report.hourMs(), three)), rows);
     }
 
     @Test

@@ -11,7 +11,9 @@ import java.time.Duration;
 /** What a function can and cannot have if servers run its calls (rule 72). */
 public final class ServerFunctions {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final int MEMORY_MB = 1;
+
+    /** The memory size of every such function, which its usage is multiplied by. */
+    public static final int MEMORY_MB = 1;
 
     private ServerFunctions() {}
 

@@ -22,6 +22,7 @@ import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.access.ServerCertificate;
 import io.berth.front.directory.FunctionDirectory;
 import io.berth.front.figures.HttpFigures;
+import io.berth.front.figures.ServerMeter;
 import io.berth.front.gateway.Gateway;
 import io.berth.front.host.HostRoutes;
 import io.berth.front.http.AccessLog;
@@ -98,6 +99,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     private final ClusterAccessKeys clusterKeys;
 
     private final HttpFigures figures = new HttpFigures();
+    private final ServerMeter meter = new ServerMeter();
     private final TokenVerifier tokens;
 
     /** Null without public ports. */
@@ -161,7 +163,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                         settings,
                         cell,
                         clusterKeys,
-                        figures,
+                        query -> figures.query(query).with(meter.query(query)),
                         () -> whyNotReady() == null,
                         door == null ? account -> {} : door.certificates()::onAccount,
                         log);
@@ -175,6 +177,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                         .start(
                                 new FrontExtension.Parts(
                                         catalog, directory, invoker, cell::anyNode, log));
+        meter.start(platform.usage());
         proxy =
                 new Proxy(
                         cell.calls().borrowing(), settings.calls(), isOnWorkersHost(process), log);
@@ -277,7 +280,8 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         new InvokeRoutes(invoker, streams, settings.calls(), catalog::has, tracer)
                 .addTo(routes, platform.events());
         final HttpCalls calls =
-                new HttpCalls(invoker, streams, settings.calls(), notes, tracer).through(proxy);
+                new HttpCalls(invoker, streams, settings.calls(), notes, tracer)
+                        .through(proxy, meter);
         final UrlRoutes urls = new UrlRoutes(directory.urls(), calls);
         urls.addTo(routes);
         new HostRoutes(
@@ -360,7 +364,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         metrics =
                 MetricsServer.start(
                         settings.metrics(),
-                        new OperatorMetrics(this, figures),
+                        new OperatorMetrics(this, figures, meter),
                         CertificateRequest.source(nodes(), ServerRole.FRONT_END, List.of()),
                         log,
                         ConfigurationException::new);
@@ -561,6 +565,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         feed.close();
         warmUp.close();
         proxy.close();
+        meter.close();
         secondClient.close();
         cell.close();
         server.drain(LAST_ANSWERS_NS);
@@ -603,7 +608,8 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     }
 
     /** A front end's metrics with those that name tenants, which its public port must not show. */
-    private record OperatorMetrics(Monitored frontEnd, HttpFigures figures) implements Monitored {
+    private record OperatorMetrics(Monitored frontEnd, HttpFigures figures, ServerMeter meter)
+            implements Monitored {
         @Override
         public String whyNotLive() {
             return frontEnd.whyNotLive();
@@ -618,6 +624,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         public void collect(final Samples samples) {
             frontEnd.collect(samples);
             figures.collect(samples);
+            meter.collect(samples);
         }
     }
 }

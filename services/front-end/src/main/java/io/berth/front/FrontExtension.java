@@ -4,6 +4,7 @@ import io.berth.catalog.Catalog;
 import io.berth.config.ProcessProperties;
 import io.berth.control.AnyNode;
 import io.berth.front.directory.FunctionDirectory;
+import io.berth.front.figures.ServerMeter;
 import io.berth.front.http.Routes;
 import io.berth.front.invoke.InvokeRoutes;
 import io.berth.front.invoke.RecursionGuard;
@@ -55,6 +56,11 @@ public interface FrontExtension {
         DetailsRoute.Code code();
 
         PageRoutes.StoreMembers storeMembers();
+
+        /** Returns what records the usage of attached servers. It outlives {@link #close}. */
+        default ServerMeter.Sink usage() {
+            return (batch, isLast) -> {};
+        }
 
         @Override
         void close();

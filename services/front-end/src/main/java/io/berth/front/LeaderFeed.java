@@ -11,11 +11,11 @@ import io.berth.control.ControlJson;
 import io.berth.control.SelfRestart;
 import io.berth.control.front.FrontEndPoll;
 import io.berth.control.front.FrontEndUpdate;
+import io.berth.control.requests.HttpActivity;
 import io.berth.control.requests.HttpQuery;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.front.access.ClusterAccessKeys;
-import io.berth.front.figures.HttpFigures;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
@@ -23,6 +23,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Keeps one request open at the leader, which brings changed access keys and hosts, an operator's
@@ -46,7 +47,7 @@ final class LeaderFeed implements AutoCloseable {
     private final ClusterClients cluster;
     private final AnyNode nodes;
     private final ClusterAccessKeys keys;
-    private final HttpFigures figures;
+    private final Function<HttpQuery, HttpActivity> figures;
     private final TenantPool answers = new TenantPool("berth-front-answers", 2);
 
     private final BooleanSupplier isReady;
@@ -66,7 +67,7 @@ final class LeaderFeed implements AutoCloseable {
             final FrontEndSettings settings,
             final ClusterClients cluster,
             final ClusterAccessKeys keys,
-            final HttpFigures figures,
+            final Function<HttpQuery, HttpActivity> figures,
             final BooleanSupplier isReady,
             final Consumer<String> onAcmeAccount,
             final Consumer<String> log) {
@@ -216,7 +217,7 @@ final class LeaderFeed implements AutoCloseable {
         try {
             node.ask(
                     ControlChannel.request(HttpQuery.ANSWER_PATH, "id", question.id()),
-                    ControlJson.write(figures.query(question.query())),
+                    ControlJson.write(figures.apply(question.query())),
                     HttpQuery.FRONT_END_LIMIT_MS);
         } catch (final IOException ignored) {
             // The leader reports that this front end has not responded.

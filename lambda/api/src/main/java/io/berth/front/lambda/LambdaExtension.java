@@ -3,12 +3,14 @@ package io.berth.front.lambda;
 import io.berth.catalog.Catalog;
 import io.berth.config.ProcessProperties;
 import io.berth.events.EventClient;
+import io.berth.events.billing.FrontEndUsage;
 import io.berth.front.FrontExtension;
 import io.berth.front.control.CodeDetails;
 import io.berth.front.control.ControlPlane;
 import io.berth.front.control.ImageImports;
 import io.berth.front.events.AsyncInvoke;
 import io.berth.front.events.EventApi;
+import io.berth.front.figures.ServerMeter;
 import io.berth.front.http.Routes;
 import io.berth.front.invoke.InvokeRoutes;
 import io.berth.front.logs.ClusterLogs;
@@ -79,6 +81,12 @@ public final class LambdaExtension implements FrontExtension {
         @Override
         public PageRoutes.StoreMembers storeMembers() {
             return new StoreSurvey(parts.nodes().get())::ask;
+        }
+
+        @Override
+        public ServerMeter.Sink usage() {
+            final EventClient quick = LambdaCatalog.of(parts.catalog()).events.quick;
+            return new FrontEndUsage(quick.usage()::report, parts.log())::add;
         }
 
         @Override

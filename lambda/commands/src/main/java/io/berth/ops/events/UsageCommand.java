@@ -3,6 +3,7 @@ package io.berth.ops.events;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.events.usage.UsageGap;
+import io.berth.events.usage.UsageReport;
 import io.berth.events.usage.UsageRow;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
@@ -154,8 +155,9 @@ public final class UsageCommand extends StoreCommand {
     private void warnOf(final List<UsageGap> gaps) {
         for (final UsageGap gap : gaps) {
             output.tell(
-                    "warning: worker %s stopped reporting after %s; calls that it ended between then and its next start may be missing"
+                    "warning: %s%s stopped reporting after %s; calls that it ended between then and its next start may be missing"
                             .formatted(
+                                    gap.worker().startsWith(UsageReport.FRONT_END) ? "" : "worker ",
                                     PlainText.printable(gap.worker()),
                                     Instant.ofEpochMilli(gap.lastReportMs())));
         }

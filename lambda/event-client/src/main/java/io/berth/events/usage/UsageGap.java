@@ -1,8 +1,8 @@
 package io.berth.events.usage;
 
 /**
- * A worker that stopped reporting without a final report, because it was killed or is cut off.
- * Calls that it ended after its last report are not counted.
+ * A worker or front end that stopped reporting without a final report, because it was killed or is
+ * cut off. Calls that it ended after its last report are not counted.
  *
  * @param lastReportMs the time of its last report, in milliseconds since 1970.
  */

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Running totals of a meter, which counts the calls of one worker's process in one hour. The store
- * adds only what exceeds the totals that it has, so reports may be lost, repeated or reordered.
+ * Running totals of a meter, which counts the calls of one worker's or front end's process in one
+ * hour. The store adds only what exceeds the totals that it has, so reports may be lost, repeated
+ * or reordered.
  *
  * @param hourMs the start of the hour, in milliseconds since 1970.
  * @param takenMs when the worker took the totals.
@@ -15,6 +16,9 @@ import java.util.UUID;
 public record UsageReport(
         UUID meter, String worker, long hourMs, long takenMs, End end, List<Total> totals) {
     public static final int MAX_TOTALS = 500;
+
+    /** What a front end calls itself. The store puts the name of the front end's key there. */
+    public static final String FRONT_END = "front-end";
 
     /** A worker without calls reports this often, which shows that it is alive. */
     public static final long HEARTBEAT_MS = 30_000;

@@ -5,6 +5,7 @@ import io.berth.events.Outcome;
 import io.berth.events.state.Command;
 import io.berth.events.usage.UsageReport;
 import io.berth.events.wire.Operation;
+import io.berth.wire.Grant;
 import java.io.IOException;
 import java.util.List;
 
@@ -42,9 +43,28 @@ final class UsageRoutes {
                 });
     }
 
-    private List<Outcome> report(final ControlRequest request) throws IOException {
+    /**
+     * A front end reports under its key's name, and only for that key's tenants. Other totals are
+     * dropped, because a refusal would hold up all its usage once its key has lost a tenant.
+     */
+    private static UsageReport admitted(final ControlRequest request) throws IOException {
         final UsageReport report = LeaderRoutes.body(request, UsageReport.class);
-        request.requireWorker(report.worker());
+        final Grant key = request.grant();
+        if (key == null || !key.isFrontEnd()) {
+            request.requireWorker(report.worker());
+            return report;
+        }
+        return new UsageReport(
+                report.meter(),
+                key.name(),
+                report.hourMs(),
+                report.takenMs(),
+                report.end(),
+                report.totals().stream().filter(total -> key.covers(total.tenant())).toList());
+    }
+
+    private List<Outcome> report(final ControlRequest request) throws IOException {
+        final UsageReport report = admitted(request);
         final List<Outcome> outcomes = routes.change(List.of(new Command.ReportUsage(report)));
         if (outcomes.contains(Outcome.CONFLICT)) {
             throw new IllegalArgumentException(

@@ -1,7 +1,9 @@
 package io.berth.worker.billing;
 
+import io.berth.control.activity.Increment;
+import io.berth.events.billing.UsageLedger;
+import io.berth.events.billing.UsageReporter;
 import io.berth.events.usage.UsageReport;
-import io.berth.worker.usage.Increment;
 import io.berth.worker.usage.Metering;
 import java.nio.file.Path;
 import java.util.List;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.berth.events.EventStoreException;
 import io.berth.events.Outcome;
+import io.berth.events.billing.UsageLedger;
 import io.berth.events.usage.Usage;
 import io.berth.events.usage.UsageReport;
 import io.berth.events.usage.UsageReport.End;

@@ -1,5 +1,7 @@
 package io.berth.control.requests;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.berth.control.activity.Activity;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,6 +24,8 @@ import java.util.Set;
  * @param frontEnds an ID for each process that has contributed.
  * @param unanswered the reason for each front end that is running but has not contributed.
  * @param absent the reason for each expected front end that could not be asked.
+ * @param served the requests that front ends have sent to attached servers themselves, in parts
+ *     that add up. Older front ends and nodes omit it.
  */
 public record HttpActivity(
         List<RouteActivity> routes,
@@ -29,12 +33,24 @@ public record HttpActivity(
         Map<String, Total> totals,
         Set<String> frontEnds,
         Map<String, String> unanswered,
-        Map<String, String> absent) {
+        Map<String, String> absent,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Activity> served) {
     public static final List<HttpStats> IDLE_HOUR =
             Collections.nCopies(Activity.MINUTES, HttpStats.ZERO);
 
     /** What one source has counted for a version since it began, {@code ageNs} ago. */
     public record Total(int version, long ageNs, HttpStats stats) {}
+
+    /** Creates a response without requests to attached servers. */
+    public HttpActivity(
+            final List<RouteActivity> routes,
+            final Map<String, List<HttpStats>> minutes,
+            final Map<String, Total> totals,
+            final Set<String> frontEnds,
+            final Map<String, String> unanswered,
+            final Map<String, String> absent) {
+        this(routes, minutes, totals, frontEnds, unanswered, absent, List.of());
+    }
 
     /** Adds two lists of minutes. */
     public static List<HttpStats> plus(final List<HttpStats> some, final List<HttpStats> more) {
@@ -54,7 +70,9 @@ public record HttpActivity(
         final Map<String, List<HttpStats>> minutes = new HashMap<>();
         final Map<String, Total> totals = new HashMap<>();
         final Set<String> frontEnds = new HashSet<>();
+        final Activity.Sum served = new Activity.Sum();
         for (final HttpActivity part : parts) {
+            part.served.forEach(served::add);
             for (final RouteActivity one : part.routes) {
                 routes.merge(List.of(one.name(), one.version()), one, RouteActivity::plus);
             }
@@ -63,6 +81,24 @@ public record HttpActivity(
             frontEnds.addAll(part.frontEnds);
         }
         return new HttpActivity(
-                List.copyOf(routes.values()), minutes, totals, frontEnds, unanswered, absent);
+                        List.copyOf(routes.values()),
+                        minutes,
+                        totals,
+                        frontEnds,
+                        unanswered,
+                        absent)
+                .with(served.result(Map.of()));
+    }
+
+    /** Returns a copy with these requests to attached servers. An idle hour is left out. */
+    public HttpActivity with(final Activity calls) {
+        return new HttpActivity(
+                routes,
+                minutes,
+                totals,
+                frontEnds,
+                unanswered,
+                absent,
+                calls.versions().isEmpty() ? List.of() : List.of(calls));
     }
 }

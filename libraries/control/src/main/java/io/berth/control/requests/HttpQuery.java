@@ -3,6 +3,8 @@ package io.berth.control.requests;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
+import io.berth.control.activity.Activity;
+import io.berth.control.activity.ActivityQuery;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +12,8 @@ import java.util.Map;
 /**
  * Asks the leader, and through it every front end of a tenant, for an {@link HttpActivity}.
  *
+ * @param tenant the tenant. If it is empty, the response has only {@link HttpActivity#served}, of
+ *     all tenants.
  * @param function a function's name without a qualifier, or empty for all requests.
  */
 public record HttpQuery(String tenant, String function) {
@@ -46,6 +50,22 @@ public record HttpQuery(String tenant, String function) {
                             "the front ends",
                             "the nodes do not serve this query, or refuse the key"));
         }
+    }
+
+    /**
+     * Returns what the functions have done on workers and, through front ends, on attached servers.
+     * It names only the workers that are missing, because {@link #ask} names the front ends.
+     */
+    public Activity askForCalls(final AnyNode nodes) throws IOException {
+        final Activity ofWorkers = new ActivityQuery(tenant, function).ask(nodes);
+        final Activity.Sum sum = new Activity.Sum();
+        sum.add(ofWorkers);
+        try {
+            ask(nodes).served().forEach(sum::add);
+        } catch (final IOException noLeader) {
+            // Only the leader reaches the front ends, and the workers' figures are still of use.
+        }
+        return sum.result(ofWorkers.unanswered());
     }
 
     public boolean covers(final RouteName name) {

@@ -6,8 +6,8 @@ import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlJson;
 import io.berth.control.RecentCalls;
-import io.berth.control.activity.ActivityQuery;
 import io.berth.control.front.FrontEndHealth;
+import io.berth.control.requests.HttpQuery;
 import io.berth.front.host.Hosts;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
@@ -129,7 +129,7 @@ public final class PageRoutes {
     private byte[] activity(final String tenant, final String function) throws IOException {
         return Json.bytes(
                 ActivitySummary.of(
-                        new ActivityQuery(tenant, function).ask(nodes), !function.isEmpty()));
+                        new HttpQuery(tenant, function).askForCalls(nodes), !function.isEmpty()));
     }
 
     private Response sites(final Request request) {

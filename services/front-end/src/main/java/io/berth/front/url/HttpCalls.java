@@ -9,6 +9,7 @@ import io.berth.concurrent.TenantPool;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
+import io.berth.front.figures.ServerMeter;
 import io.berth.front.http.CallEnding;
 import io.berth.front.http.Chunks;
 import io.berth.front.http.LambdaError;
@@ -50,6 +51,8 @@ public final class HttpCalls {
     /** Null if only workers send requests to servers. */
     private Proxy proxy;
 
+    private ServerMeter meter;
+
     private final TenantPool forLarge = new TenantPool("berth-front-url-results", 2);
 
     public HttpCalls(
@@ -66,8 +69,9 @@ public final class HttpCalls {
     }
 
     /** Lets the front end send requests to servers itself. Call this before the first request. */
-    public HttpCalls through(final Proxy direct) {
+    public HttpCalls through(final Proxy direct, final ServerMeter itsMeter) {
         proxy = direct;
+        meter = itsMeter;
         return this;
     }
 
@@ -124,6 +128,11 @@ public final class HttpCalls {
             proxy.pass(call);
         }
         return call.response;
+    }
+
+    /** Counts a request that the front end has sent to a server itself. */
+    void count(final FunctionName function, final long tookNs, final String failure) {
+        meter.count(function, tookNs, failure);
     }
 
     /** Adds a line to the log of a function whose server the front end has called itself. */

@@ -127,6 +127,7 @@ final class ServerCall implements PassedCall {
 
     @Override
     public void onServed(final long sentNs, final long endedNs, final String failure) {
+        calls.count(function, endedNs - sentNs, failure);
         if (trace != null) {
             trace.onServed(endedNs, failure);
         }

@@ -125,11 +125,12 @@ final class FrontEndRoster {
         seat.acceptedNs = OptionalLong.of(clock.getAsLong());
     }
 
+    /** {@code tenant} is empty for all tenants. */
     synchronized Audience audience(final AccessList keys, final String tenant) {
         final List<Seat> present = new ArrayList<>();
         final Map<String, String> absent = new TreeMap<>();
         for (final FrontEndState state : list(keys)) {
-            if (state.owns(tenant)) {
+            if (tenant.isEmpty() || state.owns(tenant)) {
                 seats.stream()
                         .filter(seat -> seat.poll == state.last() && canBeAsked(seat))
                         .findFirst()

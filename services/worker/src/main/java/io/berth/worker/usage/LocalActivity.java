@@ -1,6 +1,7 @@
 package io.berth.worker.usage;
 
 import io.berth.control.ControlJson;
+import io.berth.control.activity.ActivityBook;
 import io.berth.control.activity.ActivityQuery;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;

@@ -2,7 +2,10 @@ package io.berth.worker.usage;
 
 import io.berth.concurrent.BackgroundThread;
 import io.berth.control.ControlJson;
+import io.berth.control.activity.ActivityBook;
 import io.berth.control.activity.ActivityQuery;
+import io.berth.control.activity.FunctionMetrics;
+import io.berth.control.activity.Increment;
 import io.berth.metrics.Samples;
 import java.io.IOException;
 import java.util.List;

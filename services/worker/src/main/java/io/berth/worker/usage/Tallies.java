@@ -2,6 +2,8 @@ package io.berth.worker.usage;
 
 import io.berth.control.Trials;
 import io.berth.control.activity.CallStats;
+import io.berth.control.activity.FunctionVersion;
+import io.berth.control.activity.Increment;
 import io.berth.schemas.payload.RunEnd;
 import io.berth.schemas.protocol.StartSandboxDecoder;
 import io.berth.wire.Qualifier;

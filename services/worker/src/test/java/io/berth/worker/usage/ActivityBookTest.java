@@ -4,6 +4,7 @@ import static io.berth.worker.usage.Counted.calls;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.control.activity.Activity;
+import io.berth.control.activity.ActivityBook;
 import io.berth.control.activity.ActivityQuery;
 import io.berth.control.activity.CallStats;
 import io.berth.control.activity.VersionActivity;

@@ -4,6 +4,8 @@ import static io.berth.worker.usage.Counted.start;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.control.activity.CallStats;
+import io.berth.control.activity.FunctionVersion;
+import io.berth.control.activity.Increment;
 import io.berth.schemas.payload.RunEnd;
 import io.berth.worker.protocol.CallMeter;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.berth.worker.usage;
+package io.berth.control.activity;
 
 /**
  * Names what is counted.

@@ -1,4 +1,4 @@
-package io.berth.worker.billing;
+package io.berth.events.billing;
 
 import io.berth.concurrent.BackgroundThread;
 import io.berth.events.EventStoreException;
@@ -8,7 +8,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /** Sends a ledger's reports to the event store on its own thread, until each is acknowledged. */
-final class UsageReporter implements AutoCloseable {
+public final class UsageReporter implements AutoCloseable {
     private static final long RETRY_MS = 250;
     private static final long REFUSED_RETRY_MS = 10_000;
     private static final long CLOSE_MS = 2_000;
@@ -24,7 +24,7 @@ final class UsageReporter implements AutoCloseable {
     private String lastWarning = "";
 
     /** Starts the thread. {@code store} behaves like {@link io.berth.events.UsageClient#report}. */
-    UsageReporter(
+    public UsageReporter(
             final UsageLedger ledger,
             final Consumer<UsageReport> store,
             final Consumer<String> log) {
@@ -34,12 +34,12 @@ final class UsageReporter implements AutoCloseable {
         thread.start();
     }
 
-    void wake() {
+    public void wake() {
         news.release();
     }
 
     /** Returns false while the nodes know of no event store. */
-    boolean hasStore() {
+    public boolean hasStore() {
         return hasStore;
     }
 

@@ -1,6 +1,5 @@
-package io.berth.worker.usage;
+package io.berth.control.activity;
 
-import io.berth.control.activity.CallStats;
 import io.berth.metrics.Samples;
 import io.berth.wire.Qualifier;
 import java.util.Arrays;
@@ -11,11 +10,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** The Prometheus metrics of functions, with a bounded number of series. Thread-safe. */
-final class FunctionMetrics {
-    static final int MAX_LABELLED = 256;
+public final class FunctionMetrics {
+    public static final int MAX_LABELLED = 256;
 
     /** A version that has been idle for this long gives its series up if another needs them. */
-    static final long IDLE_MS = TimeUnit.MINUTES.toMillis(10);
+    public static final long IDLE_MS = TimeUnit.MINUTES.toMillis(10);
 
     /** The histogram merges the buckets below 1 ms, and those above 66 s. */
     private static final int FIRST_BUCKET = 3;
@@ -30,7 +29,7 @@ final class FunctionMetrics {
 
     private record Series(CallStats total, long changedMs) {}
 
-    synchronized void add(final List<Increment> batch, final long nowMs) {
+    public synchronized void add(final List<Increment> batch, final long nowMs) {
         for (final Increment increment : batch) {
             final Series old = labelled.remove(increment.of());
             if (old != null || makeRoom(nowMs)) {
@@ -53,7 +52,7 @@ final class FunctionMetrics {
         return labelled.size() < MAX_LABELLED;
     }
 
-    synchronized void collect(final Samples samples) {
+    public synchronized void collect(final Samples samples) {
         labelled.forEach(
                 (of, series) ->
                         add(

@@ -1,10 +1,10 @@
-package io.berth.worker.billing;
+package io.berth.events.billing;
 
 import io.berth.control.activity.CallStats;
+import io.berth.control.activity.Increment;
 import io.berth.events.usage.Usage;
 import io.berth.events.usage.UsageReport;
 import io.berth.events.usage.UsageRow;
-import io.berth.worker.usage.Increment;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -18,7 +18,7 @@ import java.util.UUID;
  * Holds the running totals of the current hour, and all that the store has yet to acknowledge.
  * Thread-safe.
  */
-final class UsageLedger {
+public final class UsageLedger {
     private final String worker;
 
     /** Oldest first. Only the last can be running. */
@@ -57,7 +57,7 @@ final class UsageLedger {
     }
 
     /** Takes over the reports that the worker's previous process has left. */
-    UsageLedger(final String worker, final List<UsageReport> left) {
+    public UsageLedger(final String worker, final List<UsageReport> left) {
         this.worker = worker;
         for (final UsageReport report : left) {
             if (meters.isEmpty() || !meters.getLast().head.meter().equals(report.meter())) {
@@ -79,7 +79,7 @@ final class UsageLedger {
     }
 
     /** Adds a batch. An empty one makes a heartbeat due. */
-    synchronized void add(final List<Increment> batch, final long nowMs) {
+    public synchronized void add(final List<Increment> batch, final long nowMs) {
         final long hourMs = UsageRow.hourOf(nowMs);
         if (!isRunning() || meters.getLast().head.hourMs() != hourMs) {
             complete();
@@ -126,7 +126,7 @@ final class UsageLedger {
     }
 
     /** Ends the running meter, if there is one. */
-    synchronized void complete() {
+    public synchronized void complete() {
         if (isRunning()) {
             final Meter meter = meters.getLast();
             meter.head = meter.head.with(UsageReport.End.COMPLETE, List.of());
@@ -136,7 +136,7 @@ final class UsageLedger {
     }
 
     /** Returns the report to send next, or null. */
-    synchronized UsageReport next() {
+    public synchronized UsageReport next() {
         return meters.stream()
                 .filter(meter -> meter.isDue)
                 .findFirst()
@@ -144,7 +144,7 @@ final class UsageLedger {
                 .orElse(null);
     }
 
-    synchronized void acknowledge(final UsageReport report) {
+    public synchronized void acknowledge(final UsageReport report) {
         for (final Meter meter : meters) {
             if (meter.head.meter().equals(report.meter())) {
                 report.totals().forEach(total -> meter.unacknowledged.remove(keyOf(total), total));
@@ -155,7 +155,7 @@ final class UsageLedger {
     }
 
     /** Returns what a successor would have to send. */
-    synchronized List<UsageReport> outstanding() {
+    public synchronized List<UsageReport> outstanding() {
         return meters.stream().flatMap(meter -> meter.reports().stream()).toList();
     }
 }

@@ -1,9 +1,5 @@
-package io.berth.worker.usage;
+package io.berth.control.activity;
 
-import io.berth.control.activity.Activity;
-import io.berth.control.activity.ActivityQuery;
-import io.berth.control.activity.CallStats;
-import io.berth.control.activity.VersionActivity;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,9 +13,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 
 /** Keeps the last hour of each version, by minute. Thread-safe. */
-final class ActivityBook {
+public final class ActivityBook {
     /** Beyond this number, the version that has been idle for longest is forgotten. */
-    static final int MAX_VERSIONS = 4_096;
+    public static final int MAX_VERSIONS = 4_096;
 
     private static final long MINUTE_MS = 60_000;
 
@@ -58,7 +54,7 @@ final class ActivityBook {
 
     private final LongSupplier clockMs;
 
-    ActivityBook(final LongSupplier clockMs) {
+    public ActivityBook(final LongSupplier clockMs) {
         this.clockMs = clockMs;
     }
 
@@ -70,7 +66,7 @@ final class ActivityBook {
         return Activity.MINUTES - 1 - (minuteOf(nowMs) - minute.timeMs) / MINUTE_MS;
     }
 
-    synchronized void add(final List<Increment> batch) {
+    public synchronized void add(final List<Increment> batch) {
         final long nowMs = clockMs.getAsLong();
         for (final Increment increment : batch) {
             final Timeline timeline =
@@ -89,7 +85,7 @@ final class ActivityBook {
         }
     }
 
-    synchronized Activity query(final ActivityQuery query) {
+    public synchronized Activity query(final ActivityQuery query) {
         final long nowMs = clockMs.getAsLong();
         final List<VersionActivity> versions = new ArrayList<>();
         final CallStats[] minutes = new CallStats[Activity.MINUTES];
