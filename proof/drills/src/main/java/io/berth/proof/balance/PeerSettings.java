@@ -4,9 +4,6 @@ import java.util.List;
 
 /** The configurations of HAProxy and nginx with which benchmarks compare Berth. */
 public final class PeerSettings {
-    /** A Node HTTP server that responds at once. Its arguments are the port and the address. */
-    public static final String EMPTY_NODE_SERVER = Scripts.NODE_EMPTY + Scripts.NODE_SERVER;
-
     private static final String HAPROXY =
             """
             global
@@ -41,6 +38,11 @@ public final class PeerSettings {
                 scgi_temp_path scgi;
                 uwsgi_temp_path uwsgi;
                 keepalive_requests 1000000000;
+            %s}
+            """;
+
+    private static final String NGINX_PROXY =
+            """
                 upstream servers {
                     server %4$s:%2$d;
                     server %4$s:%3$d;
@@ -55,7 +57,15 @@ public final class PeerSettings {
                         proxy_set_header Connection "";
                     }
                 }
-            }
+            """;
+
+    private static final String NGINX_SERVERS =
+            """
+                server {
+                    listen 127.0.0.1:%d;
+                    listen 127.0.0.1:%d;
+                    return 200 ok;
+                }
             """;
 
     private PeerSettings() {}
@@ -80,6 +90,15 @@ public final class PeerSettings {
 
     /** Returns settings for two servers at this address. */
     public static String nginx(final int port, final List<Integer> servers, final String address) {
-        return NGINX.formatted(port, servers.get(0), servers.get(1), address);
+        return NGINX.formatted(
+                NGINX_PROXY.formatted(port, servers.get(0), servers.get(1), address));
+    }
+
+    /**
+     * Returns settings with which nginx is two servers on loopback. They cost next to nothing, so
+     * they cannot hide what a proxy costs.
+     */
+    public static String emptyServers(final List<Integer> ports) {
+        return NGINX.formatted(NGINX_SERVERS.formatted(ports.get(0), ports.get(1)));
     }
 }

@@ -12,13 +12,13 @@ import picocli.CommandLine.Parameters;
         name = "servers",
         description = {
             "Compares attached servers with HAProxy and nginx, or measures sticky keys.",
-            "It starts three nodes, and up to three workers with their front ends. It needs the programs haproxy, nginx, node and wrk."
+            "It starts three nodes, up to two workers and up to six front ends. It needs the programs haproxy, nginx, node and wrk."
         })
 final class BenchServersCommand extends BenchInTurnsCommand {
     @Parameters(
             paramLabel = "PART",
             description =
-                    "queue: four servers with one slot each, beside HAProxy. wire: two empty servers, beside nginx. keys: the caches of 16 sandboxes.")
+                    "queue: 16 servers with one slot each, beside HAProxy. wire: two empty servers, beside HAProxy and nginx. keys: the caches of 16 sandboxes.")
     private ServersBench.Part part;
 
     @Option(

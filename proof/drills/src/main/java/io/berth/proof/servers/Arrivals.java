@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /** Sends HTTP requests in an open loop, at Poisson arrivals. */
@@ -49,7 +50,18 @@ final class Arrivals {
      */
     List<List<Reply>> run(
             final double perSecond, final Duration time, final Supplier<List<HttpRequest>> next) {
-        final List<List<CompletableFuture<Reply>>> sent = new ArrayList<>();
+        return pace(
+                        perSecond,
+                        time,
+                        dueNs -> next.get().stream().map(request -> send(request, dueNs)).toList())
+                .stream()
+                .map(all -> all.stream().map(CompletableFuture::join).toList())
+                .toList();
+    }
+
+    /** Calls {@code arrive}, which must not block, with the time at which each arrival was due. */
+    <T> List<T> pace(final double perSecond, final Duration time, final LongFunction<T> arrive) {
+        final List<T> sent = new ArrayList<>();
         final long startNs = System.nanoTime();
         for (long dueNs = startNs;
                 dueNs - startNs < time.toNanos() && !isStopped.getAsBoolean();
@@ -57,12 +69,9 @@ final class Arrivals {
             while (dueNs - System.nanoTime() > 0) {
                 LockSupport.parkNanos(dueNs - System.nanoTime());
             }
-            final long fromNs = dueNs;
-            sent.add(next.get().stream().map(request -> send(request, fromNs)).toList());
+            sent.add(arrive.apply(dueNs));
         }
-        return sent.stream()
-                .map(all -> all.stream().map(CompletableFuture::join).toList())
-                .toList();
+        return sent;
     }
 
     CompletableFuture<Reply> send(final HttpRequest request, final long dueNs) {

@@ -1,93 +1,113 @@
 package io.berth.proof.servers;
 
 import io.berth.bench.Target;
+import io.berth.concurrent.BackgroundThread;
+import io.berth.proof.servers.Arrivals.Reply;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Compares Berth with three HAProxy instances before four servers with one slot each. Both get the
- * same arrivals at the same time.
+ * Compares six front ends with six HAProxy instances, and with a single one, whose one queue is the
+ * best that a balancer can do. Each side has 16 servers with one slot each, and gets the same
+ * arrivals.
  */
 final class QueueCases {
-    static final int FRONT_ENDS = 3;
-    private static final int SHORTEST_MS = 20;
-    private static final int LONGEST_MS = 500;
-    private static final int SERVERS = 4;
+    static final int FRONT_ENDS = 6;
+    private static final int SERVERS = 16;
     private static final double LOAD = 0.8;
+    private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(40);
+    private static final Work LONG = new Work(20, 500, 0.5);
+    private static final Work BRIEF = new Work(2, 50, 0.8);
 
-    /**
-     * The p99 of one group depends on a few bursts in five minutes, so several run side by side.
-     */
-    private static final int GROUPS = 8;
-
-    private static final double PER_SECOND =
-            GROUPS * LOAD * SERVERS * 2_000 / (SHORTEST_MS + LONGEST_MS);
-
-    private record Work(int group, int ms) {}
+    /** It is brief enough to have the JVMs compile their code, and leaves them the time to. */
+    private static final Work WARM_UP = new Work(4, 100, Double.NaN);
 
     private final ServersBench bench;
-    private final Arrivals arrivals;
-    private final Random random = new Random(2);
-    private final List<SlotServer> ours = new ArrayList<>();
-    private final List<URI> peers = new ArrayList<>();
-    private final List<Work> sent = new ArrayList<>();
+    private final Executor callers = BackgroundThread.onDemandInParallel("berth-bench-caller");
 
-    QueueCases(final ServersBench bench, final Arrivals arrivals) {
+    /** Requests whose durations are equally likely, and the bound of p99 against six instances. */
+    private record Work(int shortestMs, int longestMs, double most) {
+        double perSecond() {
+            return LOAD * SERVERS * 2_000 / (shortestMs + longestMs);
+        }
+
+        String name() {
+            return shortestMs + " to " + longestMs + " ms";
+        }
+    }
+
+    private record Side(String name, List<SlotServer> servers, List<RouteCaller> proxies) {
+        long metBusy() {
+            return servers.stream().mapToLong(SlotServer::metBusy).sum();
+        }
+    }
+
+    /** What one side has made of the requests. {@code timesMs} is sorted. */
+    private record Outcome(Side side, double[] timesMs, long failed, long metBusy) {
+        double ms(final int percent) {
+            return timesMs[timesMs.length * percent / 100];
+        }
+    }
+
+    QueueCases(final ServersBench bench) {
         this.bench = bench;
-        this.arrivals = arrivals;
     }
 
     List<Target> run(final Duration time) throws IOException {
-        for (int group = 0; group < GROUPS; group++) {
-            final List<SlotServer> attached = startServers();
-            ours.addAll(attached);
-            bench.attach(functionOf(group), portsOf(attached), 1, "/health");
-            final List<Integer> theirs = portsOf(startServers());
-            for (int i = 0; i < FRONT_ENDS; i++) {
-                peers.add(bench.haproxy(theirs));
-            }
+        final Side berth = startBerth();
+        final List<Side> sides =
+                List.of(
+                        berth,
+                        startPeer("six HAProxy instances", FRONT_ENDS),
+                        startPeer("a single HAProxy", 1));
+        bench.step("warming up");
+        load(berth, WARM_UP, time.compareTo(LONGEST_WARM_UP) < 0 ? time : LONGEST_WARM_UP);
+
+        final Duration half = time.dividedBy(2);
+        bench.step("sending requests of %s to all sides for %d s", LONG.name(), half.toSeconds());
+        final List<CompletableFuture<Outcome>> running =
+                sides.stream().map(side -> begin(side, LONG, half)).toList();
+        final List<Target> targets =
+                new ArrayList<>(rows(LONG, running.stream().map(CompletableFuture::join).toList()));
+
+        // Brief requests need the processors, so the sides take turns.
+        final List<Outcome> brief = new ArrayList<>();
+        for (final Side side : sides) {
+            bench.step("sending requests of %s to %s", BRIEF.name(), side.name);
+            brief.add(load(side, BRIEF, half.dividedBy(sides.size())));
         }
-        bench.step("calling %d groups of four servers for %d s", GROUPS, time.toSeconds());
-        final List<List<Arrivals.Reply>> calm = arrivals.run(PER_SECOND, time, this::next);
-        bench.step("killing the leader under the same load");
-        final CompletableFuture<List<List<Arrivals.Reply>>> struck =
-                CompletableFuture.supplyAsync(
-                        () -> arrivals.run(PER_SECOND, Duration.ofSeconds(15), this::next));
+        targets.addAll(rows(BRIEF, brief));
+
+        bench.step("killing the leader under load");
+        final CompletableFuture<Outcome> struck = begin(berth, LONG, Duration.ofSeconds(15));
         bench.pass(Duration.ofSeconds(5));
         bench.killLeader();
-        final long failed =
-                Stream.concat(calm.stream(), struck.join().stream())
-                        .flatMap(List::stream)
-                        .filter(reply -> reply.body() == null)
-                        .count();
-        final int most = ours.stream().mapToInt(SlotServer::mostOpen).max().orElseThrow();
-        final double[] berth = timesOf(calm, 0);
-        final double[] haproxy = timesOf(calm, 1);
-        return List.of(
-                new Target(
-                        "most requests at one server, also across a killed leader",
-                        "1",
-                        Integer.toString(most),
-                        most == 1),
-                new Target("failed calls", "0", Long.toString(failed), failed == 0),
-                compared("Berth to three HAProxy instances", 50, berth, haproxy, Double.NaN),
-                compared("Berth to three HAProxy instances", 99, berth, haproxy, 0.85),
-                compared(
-                        "Berth to one queue without overhead",
-                        99,
-                        berth,
-                        idealTimes(calm),
-                        Double.NaN));
+        targets.add(none("a killed leader, failed requests", struck.join().failed));
+        targets.add(none("the whole run, requests that met a busy server", berth.metBusy()));
+        return targets;
+    }
+
+    private Side startBerth() throws IOException {
+        final List<SlotServer> servers = startServers();
+        final List<URI> frontEnds = bench.attach(portsOf(servers), 1, FRONT_ENDS);
+        return new Side("Berth", servers, callersOf(frontEnds));
+    }
+
+    private Side startPeer(final String name, final int instances) throws IOException {
+        final List<SlotServer> servers = startServers();
+        final List<URI> proxies = new ArrayList<>();
+        for (int i = 0; i < instances; i++) {
+            proxies.add(bench.haproxy(portsOf(servers), 1));
+        }
+        return new Side(name, servers, callersOf(proxies));
     }
 
     private List<SlotServer> startServers() {
@@ -98,54 +118,73 @@ final class QueueCases {
         return servers.stream().map(SlotServer::port).toList();
     }
 
-    private static String functionOf(final int group) {
-        return "servers-" + group;
+    private static List<RouteCaller> callersOf(final List<URI> proxies) {
+        return proxies.stream().map(url -> new RouteCaller(url.getPort())).toList();
     }
 
-    private List<HttpRequest> next() {
-        final Work work =
-                new Work(random.nextInt(GROUPS), random.nextInt(SHORTEST_MS, LONGEST_MS + 1));
-        final int front = random.nextInt(FRONT_ENDS);
-        sent.add(work);
-        return Stream.of(
-                        bench.invocations(front, functionOf(work.group)),
-                        peers.get(work.group * FRONT_ENDS + front))
-                .map(url -> Arrivals.post(url, Integer.toString(work.ms)).build())
-                .toList();
+    private CompletableFuture<Outcome> begin(
+            final Side side, final Work work, final Duration time) {
+        return CompletableFuture.supplyAsync(() -> load(side, work, time), callers);
     }
 
-    private static double[] timesOf(final List<List<Arrivals.Reply>> replies, final int side) {
-        return replies.stream().mapToDouble(both -> both.get(side).tookMs()).sorted().toArray();
+    /** The seed is fixed, so that every side gets the same requests at the same intervals. */
+    private Outcome load(final Side side, final Work work, final Duration time) {
+        final Random random = new Random(2);
+        final long metBefore = side.metBusy();
+        final List<Reply> replies =
+                bench
+                        .arrivals(random)
+                        .pace(work.perSecond(), time, dueNs -> send(side, work, random, dueNs))
+                        .stream()
+                        .map(CompletableFuture::join)
+                        .toList();
+        side.proxies.forEach(RouteCaller::close);
+        return new Outcome(
+                side,
+                replies.stream().mapToDouble(Reply::tookMs).sorted().toArray(),
+                replies.stream().filter(reply -> reply.body() == null).count(),
+                side.metBusy() - metBefore);
     }
 
-    /**
-     * Replays the arrivals on one queue for each group, which loses no time between two requests.
-     */
-    private double[] idealTimes(final List<List<Arrivals.Reply>> replies) {
-        final double[][] freeMs = new double[GROUPS][SERVERS];
-        final double[] times = new double[replies.size()];
-        for (int i = 0; i < times.length; i++) {
-            final double dueMs =
-                    (replies.get(i).get(0).dueNs() - replies.get(0).get(0).dueNs()) / 1e6;
-            final double[] servers = freeMs[sent.get(i).group];
-            Arrays.sort(servers);
-            servers[0] = Math.max(servers[0], dueMs) + sent.get(i).ms;
-            times[i] = servers[0] - dueMs;
-        }
-        Arrays.sort(times);
-        return times;
+    private CompletableFuture<Reply> send(
+            final Side side, final Work work, final Random random, final long dueNs) {
+        final int ms = random.nextInt(work.shortestMs, work.longestMs + 1);
+        final RouteCaller proxy =
+                side.proxies.get(random.nextInt(FRONT_ENDS) % side.proxies.size());
+        return CompletableFuture.supplyAsync(
+                () -> new Reply(proxy.call(ms), dueNs, (System.nanoTime() - dueNs) / 1e6), callers);
+    }
+
+    private static List<Target> rows(final Work work, final List<Outcome> all) {
+        final Outcome ours = all.get(0);
+        final Outcome six = all.get(1);
+        final String busy = work.name() + ", requests that met a busy server: ";
+        return List.of(
+                compared(work, 50, ours, six, Double.NaN),
+                compared(work, 99, ours, six, work.most),
+                compared(work, 99, ours, all.get(2), Double.NaN),
+                none(busy + ours.side.name, ours.metBusy),
+                new Target(
+                        busy + six.side.name, "-", six.metBusy + " of " + six.timesMs.length, true),
+                none(
+                        work.name() + ", failed requests on all sides",
+                        all.stream().mapToLong(Outcome::failed).sum()));
+    }
+
+    private static Target none(final String name, final long count) {
+        return new Target(name, "0", Long.toString(count), count == 0);
     }
 
     private static Target compared(
-            final String name,
+            final Work work,
             final int percent,
-            final double[] times,
-            final double[] others,
+            final Outcome ours,
+            final Outcome theirs,
             final double most) {
-        final double oursMs = times[times.length * percent / 100];
-        final double theirsMs = others[others.length * percent / 100];
+        final double oursMs = ours.ms(percent);
+        final double theirsMs = theirs.ms(percent);
         return new Target(
-                "p" + percent + ": " + name,
+                work.name() + ", p" + percent + ": Berth to " + theirs.side.name,
                 Double.isNaN(most) ? "-" : "at most " + most,
                 String.format(
                         Locale.ROOT, "%.2f (%.0f / %.0f ms)", oursMs / theirsMs, oursMs, theirsMs),

@@ -35,13 +35,15 @@ import java.util.function.Consumer;
 /** Compares attached servers behind Berth with the same servers behind HAProxy and nginx. */
 public final class ServersBench extends BenchHarness {
     static final String TENANT = "default";
-
     private static final String FUNCTION = "servers";
+
+    /** The host of the route to the attached servers. */
+    static final String HOST = HostNames.of(FUNCTION, TENANT, HostNames.LOCAL_DOMAIN);
+
     private static final String BOTH_COMPILERS = "-XX:TieredStopAtLevel=4";
     private static final int CALLERS = 64;
 
     private final FreePorts ports = new FreePorts();
-    private final Random random = new Random(1);
 
     /** The benchmarks, each of which needs a cluster of its own. */
     public enum Part {
@@ -56,73 +58,64 @@ public final class ServersBench extends BenchHarness {
 
     /** {@code time} is how long the part measures, without its warm-up. */
     public List<Target> run(final Part part, final Duration time) throws IOException {
-        final int hosts = part == Part.QUEUE ? QueueCases.FRONT_ENDS : part == Part.KEYS ? 2 : 1;
-        // As in an installation, each host's front end and worker share a process.
+        final int frontEnds =
+                part == Part.QUEUE ? QueueCases.FRONT_ENDS : part == Part.KEYS ? 2 : 1;
+        // As in an installation, each host's front end and worker share a process. Only the queue's
+        // front ends run alone, because a worker merely checks its servers.
         final LocalClusterContext context =
-                newCluster().records(false).separate(false).workers(hosts).workersHaveRoom();
+                newCluster()
+                        .records(false)
+                        .separate(part == Part.QUEUE)
+                        .workers(part == Part.KEYS ? frontEnds : 1)
+                        .workersHaveRoom();
         // Enable the C2 compiler, as in production. HTTP costs far more without it.
         context.workerJvmOption(BOTH_COMPILERS).frontEndJvmOption(BOTH_COMPILERS);
-        start(context.frontEnds(hosts), ClusterStarter.WARM_UP);
+        start(context.frontEnds(frontEnds), ClusterStarter.WARM_UP);
         return switch (part) {
-            case QUEUE -> new QueueCases(this, new Arrivals(random, this::isClosed)).run(time);
+            case QUEUE -> new QueueCases(this).run(time);
             case WIRE -> wire(time);
-            case KEYS -> new KeyCases(this, new Arrivals(random, this::isClosed)).run(time);
+            case KEYS -> new KeyCases(this, arrivals(new Random(1))).run(time);
         };
+    }
+
+    Arrivals arrivals(final Random random) {
+        return new Arrivals(random, this::isClosed);
     }
 
     private List<Target> wire(final Duration time) throws IOException {
         final List<Integer> servers = List.of(ports.next(), ports.next());
-        final Path script = write(PeerSettings.EMPTY_NODE_SERVER);
-        for (final int port : servers) {
-            serve(port, "node", script.toString(), Integer.toString(port), "127.0.0.1");
-        }
+        nginx(servers.get(1), PeerSettings.emptyServers(servers));
         final int port = ports.next();
-        final Path settings = write(PeerSettings.nginx(port, servers, "127.0.0.1"));
-        final URI nginx =
-                serve(
-                        port,
-                        "nginx",
-                        "-p",
-                        settings.getParent().toString(),
-                        "-c",
-                        settings.toString());
-        attach(FUNCTION, servers, CALLERS, "");
-        final Site site =
-                Site.empty(FUNCTION)
-                        .withRoutes(
-                                List.of(
-                                        new HttpRoute(
-                                                HttpRoute.ANY,
-                                                HttpRoute.DEFAULT,
-                                                FUNCTION,
-                                                PayloadFormat.HTTP)));
-        operator().sites().change(TENANT, "add a route", sites -> sites.put(site.name(), site));
-        final Wrk wrk =
-                own(
-                        new Wrk(
-                                newScratchDirectory(),
-                                "{\"name\":\"a\"}",
-                                HostNames.of(FUNCTION, TENANT, HostNames.LOCAL_DOMAIN)));
-        final URI berth = URI.create(cluster().frontEnds().url(0) + '/');
+        final URI nginx = nginx(port, PeerSettings.nginx(port, servers, "127.0.0.1"));
+        final URI haproxy = haproxy(servers, CALLERS);
+        final URI berth = attach(servers, CALLERS, 1).get(0);
+        final Wrk wrk = own(new Wrk(newScratchDirectory(), "{\"name\":\"a\"}", HOST));
         step("warming up");
-        wrk.run(nginx, CALLERS, 5);
-        wrk.run(berth, CALLERS, 20);
+        wrk.run(nginx, CALLERS, 2);
+        wrk.run(haproxy, CALLERS, 2);
+        wrk.run(berth, CALLERS, 25);
         final int turnS = 2;
-        final List<Target> targets = new ArrayList<>();
+        final List<URI> sides = List.of(berth, haproxy, nginx);
         final Results<URI, Turn> turns =
-                rounds(0, (int) Math.max(5, time.toSeconds() / turnS / 2))
+                rounds(0, (int) Math.max(5, time.toSeconds() / turnS / sides.size()))
                         .run(
                                 CALLERS + " callers",
-                                List.of(berth, nginx),
+                                sides,
                                 url -> whole(wrk.run(url, CALLERS, turnS)));
         final double[] ours = turns.figures(berth, Turn::callsPerSecond);
-        final double[] theirs = turns.figures(nginx, Turn::callsPerSecond);
+        final List<Target> targets = new ArrayList<>();
         targets.add(PairedRatio.of(ours).unbounded("calls/s: Berth"));
-        targets.add(PairedRatio.of(theirs).unbounded("calls/s: nginx"));
-        targets.add(PairedRatio.of(ours, theirs).atLeast(0.8, "calls/s: Berth to nginx"));
-        targets.add(
-                PairedRatio.of(turns.figures(berth, Turn::p99Ms), turns.figures(nginx, Turn::p99Ms))
-                        .unbounded("p99: Berth to nginx"));
+        for (final URI peer : List.of(haproxy, nginx)) {
+            final String name = peer.equals(nginx) ? "nginx" : "HAProxy";
+            final double[] theirs = turns.figures(peer, Turn::callsPerSecond);
+            targets.add(PairedRatio.of(theirs).unbounded("calls/s: " + name));
+            targets.add(PairedRatio.of(ours, theirs).atLeast(0.85, "calls/s: Berth to " + name));
+            targets.add(
+                    PairedRatio.of(
+                                    turns.figures(berth, Turn::p99Ms),
+                                    turns.figures(peer, Turn::p99Ms))
+                            .unbounded("p99: Berth to " + name));
+        }
         return targets;
     }
 
@@ -133,13 +126,11 @@ public final class ServersBench extends BenchHarness {
         return turn;
     }
 
-    void attach(
-            final String function,
-            final List<Integer> servers,
-            final int slots,
-            final String check) {
+    /** Attaches the servers to a route, and returns the front ends once each of them serves it. */
+    List<URI> attach(final List<Integer> servers, final int slots, final int frontEnds)
+            throws IOException {
         createFunction(
-                FunctionSettings.defaults(TENANT, function)
+                FunctionSettings.defaults(TENANT, FUNCTION)
                         .with(
                                 settings -> {
                                     settings.kind = SandboxKind.SERVER;
@@ -147,32 +138,33 @@ public final class ServersBench extends BenchHarness {
                                     settings.memoryMb = 1;
                                 }));
         for (final int port : servers) {
-            operator()
-                    .ask(
-                            admin ->
-                                    admin.servers()
-                                            .attach(
-                                                    TENANT,
-                                                    function,
-                                                    new ServerAddress("127.0.0.1:" + port, check),
-                                                    slots));
+            final ServerAddress address = new ServerAddress("127.0.0.1:" + port, "");
+            operator().ask(admin -> admin.servers().attach(TENANT, FUNCTION, address, slots));
         }
-        await(
-                "the servers to be healthy",
-                () ->
-                        operator().describeFunction(TENANT, function).idle()
-                                == slots * servers.size());
+        final HttpRoute route =
+                new HttpRoute(HttpRoute.ANY, HttpRoute.DEFAULT, FUNCTION, PayloadFormat.HTTP);
+        final Site site = Site.empty(FUNCTION).withRoutes(List.of(route));
+        operator().sites().change(TENANT, "add a route", sites -> sites.put(site.name(), site));
+        final List<URI> urls = new ArrayList<>();
+        for (int i = 0; i < frontEnds; i++) {
+            urls.add(URI.create(cluster().frontEnds().url(i) + '/'));
+            try (RouteCaller caller = new RouteCaller(urls.get(i).getPort())) {
+                await("the route to reach a server", () -> caller.call(0) != null);
+            }
+        }
+        return urls;
     }
 
-    /** Starts an HAProxy that sends each server one request at a time. */
-    URI haproxy(final List<Integer> servers) throws IOException {
+    /** Starts an HAProxy that sends each server up to {@code slots} requests at once. */
+    URI haproxy(final List<Integer> servers, final int slots) throws IOException {
         final int port = ports.next();
-        return serve(
-                port,
-                "haproxy",
-                "-db",
-                "-f",
-                write(PeerSettings.haproxy(port, servers, 1)).toString());
+        final Path settings = write(PeerSettings.haproxy(port, servers, slots));
+        return serve(port, "haproxy", "-db", "-f", settings.toString());
+    }
+
+    private URI nginx(final int port, final String settings) throws IOException {
+        final Path file = write(settings);
+        return serve(port, "nginx", "-p", file.getParent().toString(), "-c", file.toString());
     }
 
     URI invocations(final int frontEnd, final String function) {

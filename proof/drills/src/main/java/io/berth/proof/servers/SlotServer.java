@@ -31,6 +31,7 @@ public final class SlotServer implements AutoCloseable {
     private final Semaphore slot = new Semaphore(1, true);
     private final AtomicInteger open = new AtomicInteger();
     private final AtomicInteger mostOpen = new AtomicInteger();
+    private final AtomicInteger metBusy = new AtomicInteger();
 
     /** {@code port} is 0 for a free one. */
     public SlotServer(final int port) {
@@ -53,7 +54,9 @@ public final class SlotServer implements AutoCloseable {
     }
 
     private void work(final HttpExchange exchange) throws IOException {
-        mostOpen.accumulateAndGet(open.incrementAndGet(), Math::max);
+        final int atOnce = open.incrementAndGet();
+        mostOpen.accumulateAndGet(atOnce, Math::max);
+        metBusy.addAndGet(atOnce > 1 ? 1 : 0);
         final String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
         slot.acquireUninterruptibly();
         final long endNs =
@@ -92,6 +95,11 @@ public final class SlotServer implements AutoCloseable {
     /** Returns the most requests that it has had at once. */
     public int mostOpen() {
         return mostOpen.get();
+    }
+
+    /** Returns how many requests have arrived while it had another. */
+    int metBusy() {
+        return metBusy.get();
     }
 
     @Override

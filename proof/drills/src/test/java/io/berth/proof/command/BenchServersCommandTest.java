@@ -28,15 +28,20 @@ class BenchServersCommandTest {
         Program.require("haproxy");
         assertReports(
                 "queue",
-                "most requests at one server.* 1 +met",
-                "failed calls .* met",
-                "p99: Berth to three HAProxy instances .* ms\\).*");
+                "the whole run, requests that met a busy server .* 0 +met",
+                "20 to 500 ms, failed requests .* met",
+                "a killed leader, failed requests .* met",
+                "20 to 500 ms, p99: Berth to six HAProxy instances .* ms\\).*",
+                "2 to 50 ms, p99: Berth to a single HAProxy .* ms\\).*");
     }
 
     @Test
-    void shouldCompareWithNginx() {
-        Stream.of("nginx", "node", "wrk").forEach(Program::require);
-        assertReports("wire", "calls/s: Berth to nginx +at least 0.80 +\\d.*");
+    void shouldCompareWithHaproxyAndNginx() {
+        Stream.of("haproxy", "nginx", "wrk").forEach(Program::require);
+        assertReports(
+                "wire",
+                "calls/s: Berth to HAProxy +at least 0.85 +\\d.*",
+                "calls/s: Berth to nginx +at least 0.85 +\\d.*");
     }
 
     @Test

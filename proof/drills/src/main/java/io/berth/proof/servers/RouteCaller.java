@@ -1,0 +1,62 @@
+package io.berth.proof.servers;
+
+import io.berth.client.warmup.BlockingHttp;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import org.agrona.CloseHelper;
+
+/**
+ * Sends requests for {@link SlotServer}s to one proxy on loopback. The JDK's client cannot set a
+ * route's host, and would take CPU time from the proxies. Thread-safe.
+ */
+final class RouteCaller implements AutoCloseable {
+    private static final int LIMIT_MS = 60_000;
+
+    private final int port;
+    private final Deque<BlockingHttp> idle = new ConcurrentLinkedDeque<>();
+
+    RouteCaller(final int port) {
+        this.port = port;
+    }
+
+    /** Sends a request that takes this long, and returns the response, or null if it has failed. */
+    String call(final int ms) {
+        final String body = Integer.toString(ms);
+        BlockingHttp http = idle.poll();
+        try {
+            http = http == null ? connect() : http;
+            http.send(
+                    "POST / HTTP/1.1\r\nHost: "
+                            + ServersBench.HOST
+                            + "\r\nContent-Length: "
+                            + body.length()
+                            + "\r\n\r\n"
+                            + body);
+            final String response = http.receive();
+            idle.push(http);
+            return response;
+        } catch (final IOException | NumberFormatException failed) {
+            CloseHelper.quietClose(http);
+            return null;
+        }
+    }
+
+    private BlockingHttp connect() throws IOException {
+        final Socket socket = new Socket(Proxy.NO_PROXY);
+        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        socket.setSoTimeout(LIMIT_MS);
+        return new BlockingHttp(socket);
+    }
+
+    /** Closes the idle connections, which a proxy would otherwise close between two turns. */
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(idle);
+        idle.clear();
+    }
+}
