@@ -351,7 +351,10 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
 
         @Override
         protected boolean isContentAlwaysEmpty(final HttpMessage message) {
-            return isHeadRequest || super.isContentAlwaysEmpty(message);
+            // Netty takes a 101 without Sec-WebSocket-Accept for an obsolete handshake with a body.
+            return isHeadRequest
+                    || ((HttpResponse) message).status().code() < HttpResponseStatus.OK.code()
+                    || super.isContentAlwaysEmpty(message);
         }
     }
 }
