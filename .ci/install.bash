@@ -24,6 +24,8 @@ mkdir -p "$tools"
   from_conda poetry-2.5.1 poetry poetry=2.5.1 poetry-plugin-export=1.10.0
   # The S3-compatible server for backups. Debian has none.
   from_conda seaweedfs-4.18 weed seaweedfs=4.18
+  # The client of gRPC. Debian has none.
+  from_conda grpcurl-1 grpcurl grpcurl=1
 } &
 conda=$!
 PATH=$PATH:$tools
@@ -37,13 +39,14 @@ declare -A package_of=(
   [cargo]=cargo [jq]=jq [make]=make [mvn]=maven ['/usr/bin/pip3']=python3-pip [pipenv]=pipenv
   [buildah]=buildah [skopeo]=skopeo [umoci]=umoci ['docker-registry']=docker-registry [htpasswd]=apache2-utils [openssl]=openssl
   ['qemu-system-x86_64']=qemu-system-x86 ['mkfs.erofs']=erofs-utils [mmdebstrap]=mmdebstrap [pebble]=pebble [keepalived]=keepalived
-  [etcd]=etcd-server [unzip]=unzip
+  [etcd]=etcd-server [unzip]=unzip [gunicorn]=gunicorn [uvicorn]=uvicorn
 )
 missing=()
 for program in "${!package_of[@]}"; do
   command -v "$program" >/dev/null || missing+=("${package_of[$program]}")
 done
 /usr/bin/python3 -c 'import boto3' 2>/dev/null || missing+=(python3-boto3)
+/usr/bin/python3 -c 'import grpc, websockets' 2>/dev/null || missing+=(python3-grpcio python3-websockets)
 dpkg-query -s busybox-static &>/dev/null || missing+=(busybox-static)
 # The test of micro-VMs also needs current lists, to download its kernel.
 apt-get update -qq

@@ -150,6 +150,7 @@ class AttachedServersTest {
 
         final long failed =
                 Stream.generate(() -> exchange(0, "rested", "GET /work", "", ""))
+                        .dropWhile(response -> response.startsWith("HTTP/1.1 200"))
                         .limit(100)
                         .filter(response -> response.startsWith("HTTP/1.1 503"))
                         .count();
@@ -337,7 +338,7 @@ class AttachedServersTest {
 
         final String[] response = exchange(0, "download", "GET /file", "", "").split("\r\n\r\n");
 
-        assertTrue(response[0].contains("content-length: " + body.length()), response[0]);
+        assertTrue(response[0].contains("Content-length: " + body.length()), response[0]);
         assertEquals(body.length(), response[1].length());
     }
 
