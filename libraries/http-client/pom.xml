@@ -12,6 +12,7 @@
 
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>sbe-schemas</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>media-driver</artifactId></dependency>
     <!-- HTTP with many waiting connections on one thread, and with trailers. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
     <!-- HTTP/2, which gRPC needs. -->

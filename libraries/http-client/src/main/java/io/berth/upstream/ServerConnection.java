@@ -1,5 +1,7 @@
 package io.berth.upstream;
 
+import io.berth.transport.HttpHeads;
+import io.berth.transport.ShortWrites;
 import io.berth.wire.PassThrough;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -10,6 +12,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -27,9 +30,11 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.netty.handler.codec.http2.Http2StreamFrameToHttpObjectCodec;
 import io.netty.handler.codec.http2.HttpConversionUtil;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.CharsetUtil;
 import io.netty.util.ReferenceCountUtil;
 import java.net.InetAddress;
+import java.util.List;
 
 /**
  * A connection to a server that carries one request at a time, or a stream of HTTP/2 that carries
@@ -62,6 +67,11 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     /** The most bytes of one read, which a caller who does not read keeps in memory. */
     static final int MAX_READ = 128 << 10;
 
+    /** Up to this length, copying a body costs less than the pipeline does. */
+    private static final int MAX_COPIED = 4 << 10;
+
+    private static final String VERSION = " HTTP/1.1\r\n";
+
     final InetAddress address;
 
     /** The status of the current response, or 0 until its head has arrived. */
@@ -77,6 +87,7 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     public long idleSinceNs;
 
     private final Channel channel;
+    private final boolean isPlain;
     private Listener listener;
     private long partNs;
     private boolean isHeadRequest;
@@ -88,6 +99,7 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
         this.address = address;
         this.channel = channel;
         isReusable = !isStream();
+        isPlain = !isStream() && channel.pipeline().get(SslHandler.class) == null;
     }
 
     /** Adds the codec and this handler to the new channel. */
@@ -133,7 +145,30 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
         isSent = false;
         isHeadRequest = request.method().equals(HttpMethod.HEAD);
         mayUpgrade = request.headers().contains(HttpHeaderNames.UPGRADE);
-        write(request);
+        if (isPlain
+                && request instanceof final FullHttpRequest whole
+                && whole.content().readableBytes() <= MAX_COPIED) {
+            writeDirectly(whole);
+        } else {
+            write(request);
+        }
+    }
+
+    /** Bypasses the pipeline for speed. */
+    private void writeDirectly(final FullHttpRequest request) {
+        final StringBuilder line =
+                HttpHeads.begin()
+                        .append(request.method().name())
+                        .append(' ')
+                        .append(request.uri())
+                        .append(VERSION);
+        final List<byte[]> parts =
+                List.of(
+                        HttpHeads.end(line, request.headers().iteratorCharSequence()),
+                        ByteBufUtil.getBytes(request.content()));
+        request.release();
+        isSent = true;
+        ShortWrites.writeAndFlush(channel, channel.pipeline().firstContext(), parts);
     }
 
     /** Writes a part of the request, and releases it. The last part is flushed. */
@@ -326,13 +361,12 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
 
     /** Writes the target's bytes as they came, where Netty would encode them in UTF-8 again. */
     private static final class Encoder extends HttpRequestEncoder {
-        private static final byte[] VERSION = " HTTP/1.1\r\n".getBytes(CharsetUtil.US_ASCII);
 
         @Override
         protected void encodeInitialLine(final ByteBuf to, final HttpRequest request) {
             ByteBufUtil.copy(request.method().asciiName(), to);
             to.writeByte(' ').writeCharSequence(request.uri(), CharsetUtil.ISO_8859_1);
-            to.writeBytes(VERSION);
+            to.writeCharSequence(VERSION, CharsetUtil.US_ASCII);
         }
     }
 

@@ -11,11 +11,11 @@ import io.berth.control.activity.FunctionMetrics;
 import io.berth.control.activity.FunctionVersion;
 import io.berth.control.activity.Increment;
 import io.berth.control.requests.HttpQuery;
+import io.berth.front.proxy.ProxyErrors;
 import io.berth.metrics.Samples;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -27,10 +27,6 @@ public final class ServerMeter implements AutoCloseable {
     private static final long BATCH_MS = 700;
 
     private static final long CLOSE_MS = 5_000;
-
-    /** The failures that mean that the server has taken too long. */
-    private static final Set<String> TIMEOUTS =
-            Set.of("the server did not respond in time", "the stream was silent for too long");
 
     /** An entry changes only inside {@code compute}, so its removal cannot miss a request. */
     private final Map<FunctionName, Counts> open = new ConcurrentHashMap<>();
@@ -60,7 +56,7 @@ public final class ServerMeter implements AutoCloseable {
             durations[CallStats.bucketOf(tookNs)]++;
             if (failure != null) {
                 errors++;
-                timeouts += TIMEOUTS.contains(failure) ? 1 : 0;
+                timeouts += ProxyErrors.isTimeout(failure) ? 1 : 0;
             }
             return this;
         }

@@ -2,6 +2,7 @@ package io.berth.front.http;
 
 import io.berth.transport.HttpHeads;
 import io.berth.transport.ShortWrites;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -20,14 +21,15 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Frames and writes the response of one exchange. Runs on the channel's event loop. */
 final class ResponseSender {
     private static final Pattern LENGTH = Pattern.compile("\\d{1,18}");
+
+    /** Up to this length, copying a server's response costs less than the pipeline does. */
+    private static final int MAX_COPIED = 4 << 10;
 
     private final Connection connection;
     private final Channel channel;
@@ -187,6 +189,16 @@ final class ResponseSender {
 
     void pass(final HttpContent part) {
         if (part instanceof final LastHttpContent last) {
+            final int length = last.content().readableBytes();
+            if (head != null
+                    && length <= MAX_COPIED
+                    && maySkipPipeline(head, length)
+                    && head.headers().contains(HttpHeaderNames.CONTENT_LENGTH)) {
+                final byte[] body = ByteBufUtil.getBytes(last.content());
+                last.release();
+                writeDirectly(takeHead(), body);
+                return;
+            }
             // With its end, a head is all that gRPC sends for an error.
             write(
                     isTunnel ? last.content() : head == null ? last : withBody(takeHead(), last),
@@ -215,18 +227,8 @@ final class ResponseSender {
             write(withBody(first, LastHttpContent.EMPTY_LAST_CONTENT), this::finish);
         } else if (sending.chunks() != null) {
             write(first, this::pull);
-        } else if (isFrequent(first.status())
-                && !connection.hasTls
-                && !connection.isStream()
-                && body.length <= ShortWrites.MAX_BYTES) {
-            // Bypass the pipeline for speed. The encoder has no special rules for these statuses.
-            connection.waitForPeer();
-            afterWrite(
-                    ShortWrites.writeAndFlush(
-                            channel,
-                            channel.pipeline().firstContext(),
-                            List.of(bytesOf(first), body)),
-                    this::finish);
+        } else if (maySkipPipeline(first, body.length)) {
+            writeDirectly(first, body);
         } else if (body.length > Exchange.SLICE) {
             channel.write(first, channel.voidPromise());
             writeSlices(body, 0, this::endBody);
@@ -240,27 +242,29 @@ final class ResponseSender {
         }
     }
 
-    private static byte[] bytesOf(final HttpResponse response) {
-        final StringBuilder lines =
-                HttpHeads.begin()
-                        .append(
-                                response.status() == HttpResponseStatus.OK
-                                        ? "HTTP/1.1 200 OK\r\n"
-                                        : "HTTP/1.1 429 Too Many Requests\r\n");
-        final Iterator<Map.Entry<CharSequence, CharSequence>> all =
-                response.headers().iteratorCharSequence();
-        while (all.hasNext()) {
-            final Map.Entry<CharSequence, CharSequence> header = all.next();
-            lines.append(header.getKey().toString())
-                    .append(": ")
-                    .append(header.getValue().toString())
-                    .append("\r\n");
-        }
-        return HttpHeads.end(lines);
+    /** The encoder has no special rules for these statuses. */
+    private boolean maySkipPipeline(final HttpResponse first, final int length) {
+        return (first.status() == HttpResponseStatus.OK
+                        || first.status() == HttpResponseStatus.TOO_MANY_REQUESTS)
+                && !connection.hasTls
+                && !connection.isStream()
+                && length <= ShortWrites.MAX_BYTES;
     }
 
-    private static boolean isFrequent(final HttpResponseStatus status) {
-        return status == HttpResponseStatus.OK || status == HttpResponseStatus.TOO_MANY_REQUESTS;
+    /** Bypasses the pipeline for speed. The head must state the body's length. */
+    private void writeDirectly(final HttpResponse first, final byte[] body) {
+        final String line =
+                first.status() == HttpResponseStatus.OK
+                        ? "HTTP/1.1 200 OK\r\n"
+                        : "HTTP/1.1 429 Too Many Requests\r\n";
+        final byte[] lines =
+                HttpHeads.end(
+                        HttpHeads.begin().append(line), first.headers().iteratorCharSequence());
+        connection.waitForPeer();
+        afterWrite(
+                ShortWrites.writeAndFlush(
+                        channel, channel.pipeline().firstContext(), List.of(lines, body)),
+                this::finish);
     }
 
     private void pull() {

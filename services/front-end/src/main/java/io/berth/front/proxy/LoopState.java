@@ -15,39 +15,39 @@ final class LoopState {
     final EventLoop loop;
 
     private final List<LoopPool> pools = new ArrayList<>();
-    private Relay newest;
+    private ProxiedRequest newest;
     private boolean isTicking;
     private boolean isClosed;
 
     /** The number of requests that hold a slot. Other threads read this. */
-    volatile int relays;
+    volatile int requests;
 
     LoopState(final EventLoop loop) {
         this.loop = loop;
     }
 
-    void add(final Relay relay) {
-        relay.older = newest;
+    void add(final ProxiedRequest request) {
+        request.older = newest;
         if (newest != null) {
-            newest.newer = relay;
+            newest.newer = request;
         }
-        newest = relay;
-        relays++;
+        newest = request;
+        requests++;
         startTicking();
     }
 
-    void remove(final Relay relay) {
-        if (relay.older != null) {
-            relay.older.newer = relay.newer;
+    void remove(final ProxiedRequest request) {
+        if (request.older != null) {
+            request.older.newer = request.newer;
         }
-        if (relay.newer != null) {
-            relay.newer.older = relay.older;
+        if (request.newer != null) {
+            request.newer.older = request.older;
         } else {
-            newest = relay.older;
+            newest = request.older;
         }
-        relay.older = null;
-        relay.newer = null;
-        relays--;
+        request.older = null;
+        request.newer = null;
+        requests--;
     }
 
     void tend(final LoopPool pool) {
@@ -68,13 +68,13 @@ final class LoopState {
     private void tick() {
         final long nowNs = System.nanoTime();
         // Ending one request may begin or end others, so the list must not be walked meanwhile.
-        final List<Relay> due = new ArrayList<>(0);
-        for (Relay relay = newest; relay != null; relay = relay.older) {
-            if (isClosed || relay.isDue(nowNs)) {
-                due.add(relay);
+        final List<ProxiedRequest> due = new ArrayList<>(0);
+        for (ProxiedRequest request = newest; request != null; request = request.older) {
+            if (isClosed || request.isDue(nowNs)) {
+                due.add(request);
             }
         }
-        due.forEach(relay -> relay.onDue(nowNs, isClosed));
+        due.forEach(request -> request.onDue(nowNs, isClosed));
         pools.removeIf(
                 pool -> {
                     pool.isListed = pool.closeUnused(nowNs, isClosed ? 0 : pool.pool.idleNs());

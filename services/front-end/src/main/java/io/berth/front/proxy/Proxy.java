@@ -46,7 +46,10 @@ public final class Proxy implements AutoCloseable {
             return;
         }
         final LoopState state = loops.get(loop);
-        new Relay(this, state != null ? state : loops.computeIfAbsent(loop, LoopState::new), call)
+        new ProxiedRequest(
+                        this,
+                        state != null ? state : loops.computeIfAbsent(loop, LoopState::new),
+                        call)
                 .start();
     }
 
@@ -57,7 +60,7 @@ public final class Proxy implements AutoCloseable {
 
     /** Returns whether no server has a request of this front end. */
     public boolean isIdle() {
-        return loops.values().stream().allMatch(state -> state.relays == 0);
+        return loops.values().stream().allMatch(state -> state.requests == 0);
     }
 
     @Override

@@ -18,7 +18,15 @@ public final class ProxyErrors {
     static final String LEFT = "the caller has left";
     static final String LEASE = "the front end has had no contact with the cluster for too long";
 
+    static final String NO_RESPONSE = "the server did not respond in time";
+    static final String SILENCE = "the stream was silent for too long";
+
     private ProxyErrors() {}
+
+    /** Returns whether the reason for a failure is that the server has taken too long. */
+    public static boolean isTimeout(final String reason) {
+        return NO_RESPONSE.equals(reason) || SILENCE.equals(reason);
+    }
 
     public static Response responseOf(final int status) {
         final String text =

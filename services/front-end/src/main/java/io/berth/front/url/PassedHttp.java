@@ -98,17 +98,11 @@ public final class PassedHttp {
                         .append(' ')
                         .append(target)
                         .append(CRLF);
-        request.headers()
-                .remove(HttpHeaderNames.CONTENT_LENGTH)
-                .remove(HttpHeaderNames.TRAILER)
-                .iteratorCharSequence()
-                .forEachRemaining(
-                        header ->
-                                head.append(header.getKey().toString())
-                                        .append(": ")
-                                        .append(header.getValue().toString())
-                                        .append(CRLF));
-        return joined(HttpHeads.end(head), request.body());
+        final HttpHeaders headers =
+                request.headers()
+                        .remove(HttpHeaderNames.CONTENT_LENGTH)
+                        .remove(HttpHeaderNames.TRAILER);
+        return joined(HttpHeads.end(head, headers.iteratorCharSequence()), request.body());
     }
 
     /** Many servers read an underscore in a name as a hyphen. */

@@ -36,7 +36,7 @@ import java.util.concurrent.TimeUnit;
  * while the other can be written. It holds a slot until the server is done. Runs on the event loop
  * of the caller's connection.
  */
-final class Relay extends SlotRequest implements Passage, ServerConnection.Listener {
+final class ProxiedRequest extends SlotRequest implements Passage, ServerConnection.Listener {
     /** How often a request that has reached no server is sent to another. */
     private static final int ATTEMPTS = 15;
 
@@ -50,9 +50,9 @@ final class Relay extends SlotRequest implements Passage, ServerConnection.Liste
     private static final long MARGIN_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** Its neighbours in the loop's list. */
-    Relay older;
+    ProxiedRequest older;
 
-    Relay newer;
+    ProxiedRequest newer;
 
     private final Proxy proxy;
     private final LoopState state;
@@ -91,7 +91,7 @@ final class Relay extends SlotRequest implements Passage, ServerConnection.Liste
     private boolean isBegun;
     private boolean isLogged;
 
-    Relay(final Proxy proxy, final LoopState state, final PassedCall call) {
+    ProxiedRequest(final Proxy proxy, final LoopState state, final PassedCall call) {
         super(StickyKey.hash(call.key()), proxy.waitNs, proxy.mayWait);
         this.proxy = proxy;
         this.state = state;
@@ -555,9 +555,7 @@ final class Relay extends SlotRequest implements Passage, ServerConnection.Liste
                     isCallerSlow ? ProxyErrors.REQUEST_TIMEOUT : ProxyErrors.GATEWAY_TIMEOUT,
                     isCallerSlow
                             ? "the caller sent no more of its body in time"
-                            : response == null
-                                    ? "the server did not respond in time"
-                                    : "the stream was silent for too long");
+                            : response == null ? ProxyErrors.NO_RESPONSE : ProxyErrors.SILENCE);
             abandon(nowNs);
         }
     }
