@@ -61,7 +61,10 @@ public final class Borrowers {
         final RejectReason refusal = adjustTickets(client, borrower, message);
         for (int i = 0; i < message.count; i++) {
             final int loan = loanOf(borrower, message.loans[i]);
-            if (loan != NONE && refusal == RejectReason.NONE) {
+            if (loan == NONE) {
+                // The front end has missed the server's removal, and keys would still wait for it.
+                core.loans.tellGone(borrower, message.loans[i].serverId);
+            } else if (refusal == RejectReason.NONE) {
                 core.loans.lendWanted(loan, message.loans[i].wanted, message.loans[i].isNeeded);
             }
         }
@@ -120,8 +123,8 @@ public final class Borrowers {
         }
         if (borrowers.get(borrower, BorrowerTable.CLIENT_ID) != message.clientId) {
             if (borrowers.get(borrower, BorrowerTable.TICKETS) > 0) {
-                state.countIgnored(); // They belong to the previous ID, and are about to be
-                // dropped.
+                // They belong to the previous ID, and are about to be dropped.
+                state.countIgnored();
                 return NONE;
             }
             borrowers.set(borrower, BorrowerTable.CLIENT_ID, message.clientId);
@@ -162,7 +165,10 @@ public final class Borrowers {
     private long takeReport(final int loan, final Borrow.Entry entry) {
         final LoanTable loans = state.loans;
         final int server = loans.get(loan, LoanTable.SERVER);
-        final long requests = growth(loans, loan, LoanTable.REQUESTS, entry.requests);
+        // An absurd total must not overflow the cluster's counters.
+        final long requests =
+                Math.min(
+                        Integer.MAX_VALUE, growth(loans, loan, LoanTable.REQUESTS, entry.requests));
         core.observer.served(server, requests);
         if (entry.report == ServerReport.UNREACHABLE) {
             core.servers.doubt(server);

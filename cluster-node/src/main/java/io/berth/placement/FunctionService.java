@@ -440,7 +440,6 @@ public final class FunctionService {
             if (functions.isPartition(function)) {
                 state.partitions.forget(function);
             }
-
             core.scheduler.forget(function);
             core.provisioned.forget(function);
             core.keepAlive.forget(function);

@@ -213,8 +213,9 @@ final class Invocations {
     }
 
     long nextToken() {
-        state.cell.add(ClusterTable.TOKEN_COUNTER, 1);
-        return ClusterIds.token(state.cellEpoch(), state.cell.get(ClusterTable.TOKEN_COUNTER));
+        final long counter = state.cell.get(ClusterTable.TOKEN_COUNTER) + 1;
+        state.cell.set(ClusterTable.TOKEN_COUNTER, counter);
+        return ClusterIds.token(state.cellEpoch(), counter);
     }
 
     private void countPlacement(final PlacementKind kind) {
@@ -557,6 +558,10 @@ final class Invocations {
         core.steps.take(1);
         if (table.get(invocation, InvocationTable.STATE) == QUEUED) {
             leaveQueue(invocation);
+            if (state.lending.first(function) != NONE) {
+                // A ticket can use a free slot and a call an idle seat, which the other could not.
+                core.scheduler.mark(function);
+            }
         }
         if (table.isTicket(invocation)) {
             final int borrower = table.get(invocation, InvocationTable.BORROWER);

@@ -14,6 +14,7 @@ import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.LoanTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.ServerTable;
+import io.berth.placement.state.TenantTable;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.PassThrough;
 
@@ -67,6 +68,9 @@ final class Loans {
         final int function = functionOf(borrower);
         final int server = core.serverSlots.chooseForLoan(function);
         if (server == NONE) {
+            if (core.epochs.settlingNs() > 0) {
+                core.scheduler.wakeAt(function, state.nowNs() + core.epochs.settlingNs());
+            }
             return false;
         }
         final int loan = loanOf(borrower, server);
@@ -74,9 +78,6 @@ final class Loans {
         borrowers.add(borrower, BorrowerTable.TICKETS_GRANTED, 1);
         core.observer.lentFor(ticket);
         core.invocations.close(ticket);
-        if (othersWait(borrower)) {
-            borrowers.set(borrower, BorrowerTable.RECALLED_UNTIL_NS, state.nowNs() + RECALL_NS);
-        }
         tell(loan);
         return true;
     }
@@ -88,15 +89,15 @@ final class Loans {
                 core.scheduler.isFirst(function)
                         ? (int) Math.min(requests, core.limits.grantable(function))
                         : 0;
-        final int ways = most > 1 ? core.servers.count(function) : 1;
+        // Each server gets a share at once, so that thousands of slots take few steps.
+        final int share = most > 1 ? 1 + (most - 1) / Math.max(1, core.servers.count(function)) : 1;
         int lent = 0;
         while (lent < most) {
             final int server = core.serverSlots.chooseForLoan(function);
             if (server == NONE) {
                 break;
             }
-            // Each server gets a share at once, so that thousands of slots take few steps.
-            final int slots = Math.min(servers.room(server), 1 + (most - lent - 1) / ways);
+            final int slots = Math.min(servers.room(server), Math.min(share, most - lent));
             grant(loanOf(borrower, server), slots);
             lent += slots;
         }
@@ -197,13 +198,17 @@ final class Loans {
         for (int one = firstBorrower(server); one != NONE; one = lending.next(one)) {
             final int loan = lending.loanOf(one, server);
             if (loan != NONE) {
-                if (address(one)) {
-                    message.serverId = state.serverId(server);
-                    message.isGone = true;
-                    core.output.send(message);
-                }
+                tellGone(one, state.serverId(server));
                 end(loan);
             }
+        }
+    }
+
+    void tellGone(final int borrower, final long serverId) {
+        if (address(borrower)) {
+            message.serverId = serverId;
+            message.isGone = true;
+            core.output.send(message);
         }
     }
 
@@ -287,6 +292,18 @@ final class Loans {
     private boolean othersWait(final int borrower) {
         return state.functions.get(functionOf(borrower), FunctionTable.QUEUED)
                 > borrowers.get(borrower, BorrowerTable.TICKETS);
+    }
+
+    /** Returns whether calls of other functions wait, and a limit that they share is reached. */
+    private boolean othersWaitAtLimit(final int function) {
+        final int tenant = state.functions.get(function, FunctionTable.TENANT);
+        if (state.tenants.get(tenant, TenantTable.QUEUED)
+                == state.functions.get(function, FunctionTable.QUEUED)) {
+            return false;
+        }
+        final RejectReason limit = core.limits.blocking(function);
+        return limit == RejectReason.TENANT_CONCURRENCY
+                || limit == RejectReason.UNRESERVED_CONCURRENCY;
     }
 
     /**
@@ -449,6 +466,10 @@ final class Loans {
     /** Begins a message about no loan. Returns false if the borrower has no session. */
     private boolean address(final int borrower) {
         extend(borrower);
+        if (othersWait(borrower) || othersWaitAtLimit(functionOf(borrower))) {
+            // A call may wait for longer than a recall lasts, and nothing else would repeat it.
+            borrowers.set(borrower, BorrowerTable.RECALLED_UNTIL_NS, state.nowNs() + RECALL_NS);
+        }
         borrowers.set(borrower, BorrowerTable.KEEPS, keeps(borrower) ? 1 : 0);
         if (keeps(borrower)) {
             borrowers.set(borrower, BorrowerTable.MAY_IDLE, 1);

@@ -77,7 +77,8 @@ final class QueueScheduler {
                                         && core.starts.missing(function) > 0))
                         || (core.capacity.isTried(function)
                                 && functions.get(function, FunctionTable.PAID_STARTS) == 0);
-        if (!isInVain || state.openBookings.size() > 0) {
+        // A call may have overtaken a ticket, which had no use for an idle seat.
+        if (!isInVain || state.openBookings.size() > 0 || state.lending.first(function) != NONE) {
             mark(function);
         }
     }

@@ -337,8 +337,17 @@ public final class Servers {
     }
 
     void removed(final int seat) {
-        review(seats.serverOf(seat));
+        final int server = seats.serverOf(seat);
+        review(server);
         seats.remove(seat);
+        offerRoom(server);
+    }
+
+    /** Wakes the queue for a free slot, because no seat starts by itself that would do so. */
+    private void offerRoom(final int server) {
+        if (servers.isServing(server) && servers.room(server) > 0) {
+            core.scheduler.mark(servers.get(server, ServerTable.FUNCTION));
+        }
     }
 
     /** Moves a seat to the worker in the process of the client that keeps it busy (rule 71). */
@@ -407,6 +416,7 @@ public final class Servers {
             core.scheduler.wakeAt(function, servers.get(server, ServerTable.RESTS_UNTIL_NS));
         }
         core.loans.follow(server, false);
+        offerRoom(server);
         final boolean isInService = servers.isWanted(server) && !servers.isResting(server);
         // With too many seats, all retire. One that stayed would take calls beside the others.
         final boolean hasTooMany =
@@ -420,7 +430,7 @@ public final class Servers {
             }
         }
         final int seated = servers.get(server, ServerTable.SEATED);
-        final int wanted = isInService ? seatsWanted(server) : 0;
+        final int wanted = isInService ? Math.max(seatsWanted(server), seatsWithProbe(server)) : 0;
         if (seated < wanted) {
             final long retryAtNs = startSeats(server, wanted);
             if (servers.get(server, ServerTable.SEATED) < wanted) {
@@ -448,6 +458,16 @@ public final class Servers {
                 servers.get(server, ServerTable.CHECKED) == 1
                         && state.nowNs() < servers.get(server, ServerTable.SEAT_DUE_NS);
         return isPaused ? 0 : 1;
+    }
+
+    /** Only a start ends the doubt of a server's health, so one is due beside its other seats. */
+    private int seatsWithProbe(final int server) {
+        if (!seats.isOnDemand(server) || servers.get(server, ServerTable.CHECKED) == 1) {
+            return 0;
+        }
+        final int started =
+                servers.get(server, ServerTable.SEATED) - servers.get(server, ServerTable.STARTING);
+        return Math.min(started + 1, Math.min(servers.slots(server), ServerLimits.SEATS));
     }
 
     private boolean hasLostItsWorker(final int server) {

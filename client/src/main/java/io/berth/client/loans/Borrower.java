@@ -354,6 +354,8 @@ final class Borrower {
 
     void resync(final long nowNs) {
         lacksUntil = nextStamp();
+        // Only for a listed server does the balancer repeat that it is gone.
+        servers.forEach(server -> server.changedAfter = Math.max(server.changedAfter, sentStamp));
         if (isActive()) {
             sendAt(nowNs);
         }
@@ -384,7 +386,11 @@ final class Borrower {
                 return;
             }
             pass(request, nowNs);
-            if (obstacle != EndReason.NONE || acknowledged < request.stamp) {
+            // A brief wait may end before the next response is due.
+            final boolean isHeard =
+                    acknowledged >= request.stamp
+                            || id != 0 && nowNs - (originNs + acknowledged) < 2 * PULSE_NS;
+            if (obstacle != EndReason.NONE || !isHeard) {
                 refuse(request, obstacle == EndReason.NONE ? EndReason.UNAVAILABLE : obstacle);
             } else {
                 reject(request, RejectReason.DEADLINE, cause);
@@ -416,8 +422,8 @@ final class Borrower {
                 if (listed.size() < ServerLimits.PER_FUNCTION) {
                     listed.add(server);
                 } else {
-                    server.changedAfter =
-                            stamp; // Some have been detached, which the balancer will say.
+                    // Some have been detached, which the balancer will say.
+                    server.changedAfter = stamp;
                 }
             }
         }

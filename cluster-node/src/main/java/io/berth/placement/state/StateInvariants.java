@@ -182,12 +182,8 @@ public final class StateInvariants {
         }
         for (int f = 0; f < functions.highWater(); f++) {
             if (functions.isLive(f)) {
-                equal(
-                        "inFlight of function",
-                        functions,
-                        f,
-                        FunctionTable.IN_FLIGHT,
-                        counts[0][f] + state.lending.lent(f));
+                counts[0][f] += state.lending.lent(f);
+                equal("inFlight of function", functions, f, FunctionTable.IN_FLIGHT, counts[0][f]);
                 equal(
                         "starting sandboxes of function",
                         functions,

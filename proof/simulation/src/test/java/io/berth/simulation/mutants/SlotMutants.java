@@ -25,8 +25,8 @@ final class SlotMutants {
                             "reuses a token",
                             "2",
                             "Invocations",
-                            "cell.set(ClusterTable.TOKEN_COUNTER, counter);",
-                            "if ((counter % 15) != 0) { cell.set(ClusterTable.TOKEN_COUNTER, "
+                            "state.cell.set(ClusterTable.TOKEN_COUNTER, counter);",
+                            "if ((counter % 15) != 0) { state.cell.set(ClusterTable.TOKEN_COUNTER, "
                                     + "counter); }",
                             "two different placements have the same token",
                             scenario("payloads that race with the expiry of their placements")),
