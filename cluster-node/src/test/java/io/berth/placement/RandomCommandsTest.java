@@ -93,6 +93,7 @@ class RandomCommandsTest {
         assertTrue(
                 routing.seatsGranted > 20 && routing.partitionsGranted > 20,
                 routing.seatsGranted + " seats, " + routing.partitionsGranted + " partitions");
+        assertTrue(routing.loansGranted > 20, routing.loansGranted + " loans");
     }
 
     private static boolean isAnyHeld(final PlacementStateMachine machine) {

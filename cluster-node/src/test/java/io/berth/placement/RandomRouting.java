@@ -21,6 +21,7 @@ import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.ServerAction;
 import io.berth.schemas.protocol.WorkerEventKind;
+import io.berth.wire.PassThrough;
 import io.berth.wire.ServerLimits;
 import io.berth.wire.SplitMix;
 import java.lang.reflect.Proxy;
@@ -44,8 +45,10 @@ final class RandomRouting {
 
     int seatsGranted;
     int partitionsGranted;
+    int loansGranted;
 
     void hear(final RecordingOutput out, final PlacementState state) {
+        out.all("loan").forEach(said -> loansGranted += FrontEnd.loanOf(said).granted > 0 ? 1 : 0);
         for (final Said placed : out.all("placed")) {
             final int function = state.findFunction(placed.longArg(10));
             seatsGranted += function >= 0 && state.functions.hasServers(function) ? 1 : 0;
@@ -72,6 +75,9 @@ final class RandomRouting {
                                     changed((IngressMessage) args[1], machine.state(), random));
                             if (machine.initialised() && random.nextInt(8) == 0) {
                                 next.receive(nowNs, aboutAServer(machine.state(), random));
+                            }
+                            if (machine.initialised() && random.nextInt(4) == 0) {
+                                next.receive(nowNs, RandomBorrows.next(machine.state(), random));
                             }
                             return null;
                         });
@@ -114,7 +120,7 @@ final class RandomRouting {
                         f.tenant(),
                         f.name(),
                         hasServers ? SandboxKind.SERVER : f.kind(),
-                        f.code(),
+                        "f0".equals(f.name()) ? PassThrough.CODE : f.code(),
                         f.timeoutNs(),
                         f.keepAliveNs(),
                         f.expectedStartUpNs(),
@@ -144,12 +150,12 @@ final class RandomRouting {
         final String tenant = "t" + random.nextInt(4);
         final String function = "f" + random.nextInt(3);
         final int worker = random.nextInt(6);
-        if (!state.workers.isLive(worker)) {
+        if (!state.workers.isLive(worker) || random.nextInt(4) == 0) {
             return new ChangeServer(
                     ADMIN,
                     1,
                     ACTIONS.get(random.nextInt(ACTIONS.size())),
-                    random.nextInt(3),
+                    random.nextInt(random.nextBoolean() ? 3 : 9),
                     tenant,
                     function,
                     random.nextBoolean() ? "http://a:80" : "w1",

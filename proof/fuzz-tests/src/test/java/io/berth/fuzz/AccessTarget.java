@@ -61,11 +61,16 @@ public final class AccessTarget {
     }
 
     static AccessView keys(final String tenant, final String worker) {
+        return keys(tenant, worker, "caller", "owner");
+    }
+
+    static AccessView keys(
+            final String tenant, final String worker, final String caller, final String owner) {
         final AccessView view = new AccessView(() -> NODE);
         view.list(
                 AccessList.OPEN
-                        .add(Grant.of("caller", key(2), KeyRole.CALLER, tenant))
-                        .add(Grant.of("owner", key(3), KeyRole.OWNER, tenant))
+                        .add(Grant.of(caller, key(2), KeyRole.CALLER, tenant))
+                        .add(Grant.of(owner, key(3), KeyRole.OWNER, tenant))
                         .add(Grant.of(worker, key(1), KeyRole.WORKER))
                         .add(Grant.of("gone", key(4), KeyRole.OPERATOR))
                         .add(Grant.of("operator", key(5), KeyRole.OPERATOR))

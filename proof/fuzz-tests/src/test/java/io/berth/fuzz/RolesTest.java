@@ -1,10 +1,15 @@
 package io.berth.fuzz;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.schemas.protocol.BorrowEncoder;
+import io.berth.schemas.protocol.MessageHeaderEncoder;
 import java.util.Arrays;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 
 /** Every message of the schema from every role: a new one passes for operators alone. */
@@ -49,6 +54,27 @@ class RolesTest {
                 "t");
         assertPass(
                 OF_ANY_TENANT + " CancelInvocation DescribeCellEpoch", AccessTarget.OWNER, "other");
+    }
+
+    @Test
+    void shouldLetOnlyAFrontEndOfTheTenantOrAnOperatorBorrow() {
+        assertTrue(mayBorrow(AccessTarget.OWNER, "t", "caller", "front-end"));
+        assertTrue(mayBorrow(AccessTarget.OWNER, "t", "caller", "front-end-2"));
+        assertTrue(mayBorrow(AccessTarget.OPERATOR, "other", "caller", "owner"));
+        assertFalse(mayBorrow(AccessTarget.OWNER, "other", "caller", "front-end"));
+        assertFalse(mayBorrow(AccessTarget.OWNER, "t", "caller", "front-ender"));
+        assertFalse(mayBorrow(AccessTarget.CALLER, "t", "front-end", "owner"));
+    }
+
+    private static boolean mayBorrow(
+            final int session, final String holds, final String caller, final String owner) {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final BorrowEncoder borrow =
+                new BorrowEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+        borrow.loansCount(1).next();
+        borrow.tenant("t").name("f");
+        return AccessTarget.before(AccessTarget.keys(holds, "w", caller, owner))
+                .test(session, Arrays.copyOf(buffer.byteArray(), borrow.limit()));
     }
 
     @Test
