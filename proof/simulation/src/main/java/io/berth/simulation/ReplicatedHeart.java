@@ -1,6 +1,7 @@
 package io.berth.simulation;
 
 import io.berth.demand.DemandBoard;
+import io.berth.placement.state.PlacementState;
 import io.berth.placement.view.ClusterDirectory;
 import io.berth.placement.view.HomeList;
 import io.berth.simulation.model.Call;
@@ -252,6 +253,11 @@ public final class ReplicatedHeart {
     private void compareDigests() {
         first.compareRollingDigest(second);
         first.compareStructuralDigest(second);
+    }
+
+    /** Returns the state itself, for what no view has. */
+    PlacementState state() {
+        return first.machine().state();
     }
 
     DemandBoard demand() {

@@ -61,6 +61,11 @@ final class SimulatedServers implements EntryObserver {
         return down.contains(url);
     }
 
+    /** Returns the number of requests that workers have at the server. */
+    long requestsAt(final String url) {
+        return requests.stream().filter(one -> one.url.equals(url)).count();
+    }
+
     /** Lets a server fail or hang for a while, or kills a worker in the middle of a request. */
     void actAtRandom(final SimulationRandom act) {
         final String url = anyUrl(RoutingOperator.anyWithServers(act), act);

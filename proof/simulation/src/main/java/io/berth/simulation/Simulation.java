@@ -120,6 +120,11 @@ public final class Simulation {
         until(world.operator::isInitialised, START_NS, "the cluster to be initialised");
     }
 
+    /** Starts the random calls, commands and faults, for a test that adds its own. */
+    void startFaults() {
+        plan.start();
+    }
+
     /** Returns the simulated world, for scripted tests. */
     World world() {
         return world;
@@ -142,7 +147,7 @@ public final class Simulation {
     }
 
     /** Stops faults and new calls, and restarts crashed processes. */
-    private void quieten() {
+    void quieten() {
         plan.stop();
         world.trace.add("world", () -> "---- no more calls or faults from here on ----");
         world.cluster.becomeReliable();

@@ -1,5 +1,6 @@
 package io.berth.simulation.model;
 
+import io.berth.placement.message.Borrow;
 import io.berth.placement.message.EgressMessage;
 import io.berth.placement.message.IngressMessage;
 import io.berth.placement.message.LoadReport;
@@ -175,6 +176,9 @@ public final class Call {
         private static Object valueOf(final Field field, final Object message) {
             try {
                 final Object value = field.get(message);
+                if (value instanceof Borrow.Entry[]) {
+                    return ReportedLoans.of((Borrow) message);
+                }
                 return value instanceof LoadReport report ? ReportedLoad.of(report) : value;
             } catch (final IllegalAccessException e) {
                 throw new IllegalStateException(e);
@@ -209,6 +213,8 @@ public final class Call {
                 final Field field = fields.get(i);
                 if (values[i] instanceof ReportedLoad load) {
                     load.writeTo((LoadReport) field.get(made));
+                } else if (values[i] instanceof ReportedLoans loans) {
+                    loans.writeTo((Borrow) made);
                 } else if (field.getType() != LoadReport.class) {
                     field.set(made, values[i]);
                 }

@@ -1,0 +1,51 @@
+package io.berth.simulation.mutants;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.berth.simulation.LoanSimulation;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each check of the simulation of loans catches a mistake that is planted in the code. */
+@Tag("long")
+class LoanMutantsTest {
+    private static final int SEEDS = 16;
+    private static final Path HEART = Path.of("cluster-node/src/main/java/io/berth/placement");
+    private static final Path CLIENT = Path.of("client/src/main/java/io/berth/client");
+    private static final MutantCompiler COMPILER = new MutantCompiler();
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            more requests than slots | Loans | leaseNs() + timeoutNs(borrower); | 0;
+            more requests than slots | loans/LentServer | return held() - busy; | return held();
+            every borrower to end | Borrowers | : borrowers.get(borrower, BorrowerTable.EXPIRES_AT_NS); | : Long.MAX_VALUE / 2;
+            beyond its deadline | loans/Borrower | refuseLate(nowNs, session.obstacle()); | ;
+            waits in vain | ServerSlots | yieldUnusedSeat(seated); } return best; | } return NONE;
+            """)
+    void shouldBeCaughtByItsCheck(
+            final String check, final String file, final String original, final String replacement)
+            throws Exception {
+        final Path source = (file.contains("/") ? CLIENT : HEART).resolve(file + ".java");
+        final Mutant mutant = new Mutant(file, "76", source, original, replacement, check, null);
+        final Method run =
+                new MutantClassLoader(COMPILER.compile(mutant), getClass().getClassLoader())
+                        .loadClass(LoanSimulation.class.getName())
+                        .getMethod("run", long.class);
+        String finding = "nothing";
+        for (long seed = 1; seed <= SEEDS && !finding.contains(check); seed++) {
+            try {
+                run.invoke(null, seed);
+            } catch (final InvocationTargetException failure) {
+                finding = failure.getCause().getCause().toString();
+            }
+        }
+        assertTrue(finding.contains(check), mutant + " led to " + finding);
+    }
+}
