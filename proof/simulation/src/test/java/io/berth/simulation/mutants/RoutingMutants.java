@@ -35,7 +35,7 @@ final class RoutingMutants {
                             "? servers.room(server) < 0",
                             "? false",
                             "free slot of a server|more requests than its|waiting for the seats",
-                            routing(23)),
+                            routing(42)),
                     ofHeart(
                             "chooses the busiest server",
                             "72",
