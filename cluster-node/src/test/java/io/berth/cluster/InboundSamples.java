@@ -221,6 +221,20 @@ final class InboundSamples {
                                 .registrationEpoch(2)));
     }
 
+    private static BorrowEncoder borrow() {
+        final BorrowEncoder borrow = new BorrowEncoder().wrapAndApplyHeader(buffer(), 0, HEADER);
+        borrow.clientId(1)
+                .handle(2)
+                .stamp(3)
+                .waiting(4)
+                .loansCount(1)
+                .next()
+                .serverId(5)
+                .returned(6)
+                .wanted(7);
+        return borrow.tenant("acme").name("f");
+    }
+
     private static void bookings(final Map<String, byte[]> samples) {
         samples.put("bookingUse", bytes(bookingUse()));
         samples.put(
@@ -245,18 +259,7 @@ final class InboundSamples {
                                 .clientId(1)
                                 .workerId(2)));
 
-        final BorrowEncoder borrow = new BorrowEncoder().wrapAndApplyHeader(buffer(), 0, HEADER);
-        borrow.clientId(1)
-                .handle(2)
-                .stamp(3)
-                .waiting(4)
-                .loansCount(1)
-                .next()
-                .serverId(5)
-                .returned(6)
-                .wanted(7);
-        samples.put("borrow", bytes(borrow.tenant("acme").name("f")));
-
+        samples.put("borrow", bytes(borrow()));
         samples.put(
                 "setMaxPayload",
                 bytes(

@@ -243,6 +243,13 @@ public final class ClientProtocol {
                 : Math.min(core.nextWakeNs(), loans == null ? Alarm.NEVER : loans.nextWakeNs());
     }
 
+    private void onLoan(final long nowNs, final DirectBuffer buffer, final int offset) {
+        loan.wrapAndApplyHeader(buffer, offset, header);
+        if (accept(nowNs, loan.term(), loan.egressNumber()) && loans != null) {
+            loans.onLoan(nowNs, loan);
+        }
+    }
+
     private void resyncLoans(final long nowNs) {
         if (loans != null) {
             loans.resync(nowNs);
@@ -433,12 +440,7 @@ public final class ClientProtocol {
                 booked.keys.onHomes(nowNs, homes.wrapAndApplyHeader(buffer, offset, header));
                 queue.startQueued(nowNs);
             }
-            case LoanDecoder.TEMPLATE_ID -> {
-                loan.wrapAndApplyHeader(buffer, offset, header);
-                if (accept(nowNs, loan.term(), loan.egressNumber()) && loans != null) {
-                    loans.onLoan(nowNs, loan);
-                }
-            }
+            case LoanDecoder.TEMPLATE_ID -> onLoan(nowNs, buffer, offset);
             case WorkerSilentDecoder.TEMPLATE_ID -> queue.silent.onConfirmed(nowNs, header);
             case LeaderPulseDecoder.TEMPLATE_ID -> core.leader.onPulse(nowNs, header);
             case HoldCallsDecoder.TEMPLATE_ID ->
