@@ -28,7 +28,8 @@ final class Borrower {
     /** The pause between the messages for brief requests, and after one that was not taken. */
     private static final long PACE_NS = 500_000L;
 
-    private static final long PEAK_NS = 1_000_000_000L;
+    private static final long ROTATION_NS = 50_000_000L;
+private static final long PEAK_NS = 1_000_000_000L;
     private static final long UNLENT_NS = 5_000_000_000L;
     private static final long RETRY_AFTER_NS = 100_000_000L;
 
@@ -231,14 +232,19 @@ final class Borrower {
         keyed.serve(server, nowNs);
         serveQueue(nowNs);
         server.fresh = 0;
-        if (!mayKeep(server, nowNs) || server.slots == 0) {
+        if (!mayKeep(server, nowNs) || server.slots == 0 || isOthersTurn(server, nowNs)) {
             giveBack(server, server.idle(), nowNs);
         } else if (trimAtNs == NEVER && surplus(server) > 0) {
             trimLater(nowNs);
         }
     }
 
-    private void serveQueue(final long nowNs) {
+    /** Calls that follow each other closely would otherwise never leave a server with one slot. */
+private boolean isOthersTurn(final LentServer server, final long nowNs) {
+return server.slots == 1 && servers.size() > 1 && nowNs - server.turnEndNs > ROTATION_NS;
+}
+
+private void serveQueue(final long nowNs) {
         while (!waiting.isEmpty()) {
             final LentServer server = choose(nowNs);
             if (server == null) {
