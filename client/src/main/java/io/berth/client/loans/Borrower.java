@@ -29,7 +29,7 @@ final class Borrower {
     private static final long PACE_NS = 500_000L;
 
     private static final long ROTATION_NS = 50_000_000L;
-private static final long PEAK_NS = 1_000_000_000L;
+    private static final long PEAK_NS = 1_000_000_000L;
     private static final long UNLENT_NS = 5_000_000_000L;
     private static final long RETRY_AFTER_NS = 100_000_000L;
 
@@ -240,11 +240,11 @@ private static final long PEAK_NS = 1_000_000_000L;
     }
 
     /** Calls that follow each other closely would otherwise never leave a server with one slot. */
-private boolean isOthersTurn(final LentServer server, final long nowNs) {
-return server.slots == 1 && servers.size() > 1 && nowNs - server.turnEndNs > ROTATION_NS;
-}
+    private boolean isOthersTurn(final LentServer server, final long nowNs) {
+        return server.slots == 1 && servers.size() > 1 && nowNs - server.turnEndNs > ROTATION_NS;
+    }
 
-private void serveQueue(final long nowNs) {
+    private void serveQueue(final long nowNs) {
         while (!waiting.isEmpty()) {
             final LentServer server = choose(nowNs);
             if (server == null) {

@@ -6,7 +6,7 @@ import io.berth.placement.LogEntries;
 import io.berth.placement.state.StateDigest;
 import io.berth.schemas.protocol.ServerReport;
 import io.berth.wire.ServerLimits;
-import java.util.stream.Stream;
+import java.util.Arrays;
 
 /**
  * Asks for and returns slots of a function's servers (rule 76). The schema describes the fields.
@@ -32,8 +32,11 @@ public final class Borrow implements IngressMessage {
     /** The number of {@link #loans} that belong to the message. */
     public int count;
 
-    public final Entry[] loans =
-            Stream.generate(Entry::new).limit(ServerLimits.PER_FUNCTION).toArray(Entry[]::new);
+    public final Entry[] loans = new Entry[ServerLimits.PER_FUNCTION];
+
+    public Borrow() {
+        Arrays.setAll(loans, any -> new Entry());
+    }
 
     /** What the client says of one loan. */
     public static final class Entry {

@@ -1,5 +1,6 @@
 package io.berth.upstream;
 
+import io.berth.transport.EventLoops;
 import io.berth.transport.HttpHeads;
 import io.berth.transport.ShortWrites;
 import io.berth.wire.PassThrough;
@@ -89,6 +90,10 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     private final Channel channel;
     private final boolean isPlain;
     private Listener listener;
+
+    /** A whole request that waits for the end of the loop's turn, or null. */
+    private List<byte[]> unsent;
+
     private long partNs;
     private boolean isHeadRequest;
     private boolean mayUpgrade;
@@ -162,13 +167,21 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
                         .append(' ')
                         .append(request.uri())
                         .append(VERSION);
-        final List<byte[]> parts =
+        unsent =
                 List.of(
                         HttpHeads.end(line, request.headers().iteratorCharSequence()),
                         ByteBufUtil.getBytes(request.content()));
         request.release();
         isSent = true;
-        ShortWrites.writeAndFlush(channel, channel.pipeline().firstContext(), parts);
+        EventLoops.runAfterTurn(loop(), this::writeUnsent);
+    }
+
+    private void writeUnsent() {
+        final List<byte[]> parts = unsent;
+        unsent = null;
+        if (parts != null) {
+            ShortWrites.writeAndFlush(channel, channel.pipeline().firstContext(), parts);
+        }
     }
 
     /** Writes a part of the request, and releases it. The last part is flushed. */
@@ -210,6 +223,7 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
 
     /** Tells the server that its caller has left, and reads on until it ends or closes. */
     void shutDownOutput() {
+        writeUnsent();
         isReusable = false;
         setReading(true);
         // This bypasses TLS, because version 1.2 would close both directions.

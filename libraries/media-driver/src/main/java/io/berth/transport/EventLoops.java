@@ -1,8 +1,10 @@
 package io.berth.transport;
 
 import io.netty.channel.DefaultSelectStrategyFactory;
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SingleThreadEventLoop;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioIoHandler;
@@ -14,6 +16,19 @@ public final class EventLoops {
     private static final int EVENTS_PER_TURN = 16;
 
     private EventLoops() {}
+
+    /**
+     * Runs a write once the loop has handled all that is ready. Writes that follow each other
+     * closely find their reader awake, and waking it costs as much as the write. Must be called on
+     * that loop.
+     */
+    public static void runAfterTurn(final EventLoop loop, final Runnable write) {
+        if (loop instanceof final SingleThreadEventLoop own) {
+            own.executeAfterEventLoopIteration(write);
+        } else {
+            loop.execute(write);
+        }
+    }
 
     /** Returns loops on daemon threads, which use epoll if the host has it. */
     public static EventLoopGroup open(final int count, final String name) {

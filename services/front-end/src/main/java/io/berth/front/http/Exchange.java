@@ -2,9 +2,9 @@ package io.berth.front.http;
 
 import io.berth.errors.Failure;
 import io.berth.invoker.Invocation;
+import io.berth.transport.EventLoops;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
-import io.netty.channel.SingleThreadEventLoop;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -291,9 +291,9 @@ public final class Exchange implements Invocation.CallerWatch {
                 && response.status() == HttpResponseStatus.TOO_MANY_REQUESTS.code()
                 && account.delaysRejection()) {
             loop.schedule(() -> send(response), RejectionPace.DELAY_NS, TimeUnit.NANOSECONDS);
-        } else if (loop instanceof final SingleThreadEventLoop own && own.inEventLoop()) {
+        } else if (loop.inEventLoop()) {
             // The sandboxes get their next calls first, and run them while the responses are sent.
-            own.executeAfterEventLoopIteration(() -> send(response));
+            EventLoops.runAfterTurn(loop, () -> send(response));
         } else {
             loop.execute(() -> send(response));
         }

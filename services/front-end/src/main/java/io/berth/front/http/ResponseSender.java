@@ -1,5 +1,6 @@
 package io.berth.front.http;
 
+import io.berth.transport.EventLoops;
 import io.berth.transport.HttpHeads;
 import io.berth.transport.ShortWrites;
 import io.netty.buffer.ByteBufUtil;
@@ -189,26 +190,32 @@ final class ResponseSender {
 
     void pass(final HttpContent part) {
         if (part instanceof final LastHttpContent last) {
-            final int length = last.content().readableBytes();
-            if (head != null
-                    && length <= MAX_COPIED
-                    && maySkipPipeline(head, length)
-                    && head.headers().contains(HttpHeaderNames.CONTENT_LENGTH)) {
-                final byte[] body = ByteBufUtil.getBytes(last.content());
-                last.release();
-                writeDirectly(takeHead(), body);
-                return;
+            if (head == null) {
+                write(isTunnel ? last.content() : last, this::finish);
+            } else {
+                final HttpResponse first = takeHead();
+                EventLoops.runAfterTurn(channel.eventLoop(), () -> passWhole(first, last));
             }
-            // With its end, a head is all that gRPC sends for an error.
-            write(
-                    isTunnel ? last.content() : head == null ? last : withBody(takeHead(), last),
-                    this::finish);
             return;
         }
         if (head != null) {
             channel.write(takeHead(), channel.voidPromise());
         }
         channel.write(isTunnel ? part.content() : part, channel.voidPromise());
+    }
+
+    private void passWhole(final HttpResponse first, final LastHttpContent last) {
+        final int length = last.content().readableBytes();
+        if (length <= MAX_COPIED
+                && maySkipPipeline(first, length)
+                && first.headers().contains(HttpHeaderNames.CONTENT_LENGTH)) {
+            final byte[] body = ByteBufUtil.getBytes(last.content());
+            last.release();
+            writeDirectly(first, body);
+        } else {
+            // With its end, a head is all that gRPC sends for an error.
+            write(withBody(first, last), this::finish);
+        }
     }
 
     void flush() {

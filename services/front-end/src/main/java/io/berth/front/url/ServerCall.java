@@ -21,6 +21,7 @@ final class ServerCall implements PassedCall {
     private final HttpCalls calls;
     private final Request request;
     private final FunctionName function;
+    private final String inCluster;
     private final String key;
     private final String target;
     private final boolean isUpgrade;
@@ -39,6 +40,7 @@ final class ServerCall implements PassedCall {
         this.calls = calls;
         this.request = request;
         this.function = function;
+        inCluster = function.tenant() + '/' + function.inCluster();
         this.key = key;
         this.trace = trace;
         target = PassedHttp.targetOf(request, context);
@@ -59,7 +61,7 @@ final class ServerCall implements PassedCall {
 
     @Override
     public String function() {
-        return function.tenant() + '/' + function.inCluster();
+        return inCluster;
     }
 
     @Override
