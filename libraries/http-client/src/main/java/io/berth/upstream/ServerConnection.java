@@ -68,9 +68,6 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     /** The most bytes of one read, which a caller who does not read keeps in memory. */
     static final int MAX_READ = 128 << 10;
 
-    /** Up to this length, copying a body costs less than the pipeline does. */
-    private static final int MAX_COPIED = 4 << 10;
-
     private static final String VERSION = " HTTP/1.1\r\n";
 
     final InetAddress address;
@@ -152,7 +149,7 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
         mayUpgrade = request.headers().contains(HttpHeaderNames.UPGRADE);
         if (isPlain
                 && request instanceof final FullHttpRequest whole
-                && whole.content().readableBytes() <= MAX_COPIED) {
+                && whole.content().readableBytes() <= ShortWrites.MAX_COPIED) {
             writeDirectly(whole);
         } else {
             write(request);

@@ -22,6 +22,9 @@ public final class ShortWrites {
     /** The longest message that is written directly. */
     public static final int MAX_BYTES = 128 << 10;
 
+    /** Up to this length, copying a buffer into an array costs less than the pipeline does. */
+    public static final int MAX_COPIED = 4 << 10;
+
     private static final FastThreadLocal<UnsafeBuffer> SCRATCH =
             new FastThreadLocal<>() {
                 @Override

@@ -486,7 +486,7 @@ public final class Exchange implements Invocation.CallerWatch {
     /** Ends the response so that the client cannot take it for whole. */
     public void cutOff() {
         passage = null;
-        sender.flush();
+        sender.flushAtOnce();
         connection.cutOff();
     }
 

@@ -29,14 +29,12 @@ import java.util.regex.Pattern;
 final class ResponseSender {
     private static final Pattern LENGTH = Pattern.compile("\\d{1,18}");
 
-    /** Up to this length, copying a server's response costs less than the pipeline does. */
-    private static final int MAX_COPIED = 4 << 10;
-
     private final Connection connection;
     private final Channel channel;
     private final Request request;
     private final boolean isOldHttp;
     private final Runnable onSent;
+    private final GatheredParts gathered;
 
     private Account account;
 
@@ -48,6 +46,7 @@ final class ResponseSender {
 
     private boolean hasBody;
     private boolean isTunnel;
+    private boolean isChunked;
     private boolean isDone;
 
     ResponseSender(
@@ -60,6 +59,7 @@ final class ResponseSender {
         this.isOldHttp = isOldHttp;
         this.onSent = onSent;
         channel = connection.channel;
+        gathered = new GatheredParts(channel);
     }
 
     boolean isForOldClient() {
@@ -103,6 +103,7 @@ final class ResponseSender {
                 && !isOldHttp
                 && !headers.contains(HttpHeaderNames.CONTENT_LENGTH)) {
             headers.add(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
+            isChunked = true;
         }
         connection.isLast |= connection.traffic.isStopping;
         if (connection.isLast && !isTunnel) {
@@ -189,6 +190,14 @@ final class ResponseSender {
     // ---- a server's response
 
     void pass(final HttpContent part) {
+        if (head == null
+                && !(part instanceof LastHttpContent)
+                && isPlain()
+                && gathered.add(part.content(), isChunked)) {
+            part.release();
+            return;
+        }
+        gathered.queue();
         if (part instanceof final LastHttpContent last) {
             if (head == null) {
                 write(isTunnel ? last.content() : last, this::finish);
@@ -206,7 +215,7 @@ final class ResponseSender {
 
     private void passWhole(final HttpResponse first, final LastHttpContent last) {
         final int length = last.content().readableBytes();
-        if (length <= MAX_COPIED
+        if (length <= ShortWrites.MAX_COPIED
                 && maySkipPipeline(first, length)
                 && first.headers().contains(HttpHeaderNames.CONTENT_LENGTH)) {
             final byte[] body = ByteBufUtil.getBytes(last.content());
@@ -222,7 +231,19 @@ final class ResponseSender {
         if (head != null) {
             channel.write(takeHead(), channel.voidPromise());
         }
-        channel.flush();
+        if (!gathered.flush()) {
+            channel.flush();
+        }
+    }
+
+    /** Sends all that has passed, because the connection is about to close. */
+    void flushAtOnce() {
+        gathered.queue();
+        flush();
+    }
+
+    private boolean isPlain() {
+        return !connection.hasTls && !connection.isStream();
     }
 
     // ---- the front end's own response, or a function's
@@ -253,8 +274,7 @@ final class ResponseSender {
     private boolean maySkipPipeline(final HttpResponse first, final int length) {
         return (first.status() == HttpResponseStatus.OK
                         || first.status() == HttpResponseStatus.TOO_MANY_REQUESTS)
-                && !connection.hasTls
-                && !connection.isStream()
+                && isPlain()
                 && length <= ShortWrites.MAX_BYTES;
     }
 
