@@ -91,7 +91,7 @@ public final class RequestWriter {
     }
 
     /**
-     * Returns a caller's request as the server gets it, or null if its target is invalid.
+     * Returns a caller's request as the server gets it, or null if its target or host is invalid.
      *
      * @param headers the end-to-end ones, of which this may change the length.
      * @param body null if it follows in parts, as the headers describe.
@@ -101,7 +101,9 @@ public final class RequestWriter {
             final String target,
             final HttpHeaders headers,
             final byte[] body) {
-        if (!isTarget(target) || !path.isEmpty() && PARENT.matcher(target).lookingAt()) {
+        if (!isTarget(target)
+                || address.options().usesHttp2() && headers.get(HOST, "").contains("@")
+                || !path.isEmpty() && PARENT.matcher(target).lookingAt()) {
             return null;
         }
         final String uri = path.isEmpty() ? target : path + target;

@@ -8,6 +8,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
@@ -86,6 +87,10 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
 
     private final Channel channel;
     private final boolean isPlain;
+
+    /** Null for a stream. */
+    private final Decoder decoder;
+
     private Listener listener;
 
     /** A whole request that waits for the end of the loop's turn, or null. */
@@ -95,12 +100,14 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     private boolean isHeadRequest;
     private boolean mayUpgrade;
     private boolean isInformational;
+    private boolean lacksBody;
     private boolean isReusable;
 
     ServerConnection(final InetAddress address, final Channel channel) {
         this.address = address;
         this.channel = channel;
         isReusable = !isStream();
+        decoder = isStream() ? null : new Decoder();
         isPlain = !isStream() && channel.pipeline().get(SslHandler.class) == null;
     }
 
@@ -109,7 +116,7 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
         if (isStream()) {
             channel.pipeline().addLast(new Http2StreamFrameToHttpObjectCodec(false), this);
         } else {
-            channel.pipeline().addLast(new Encoder(), new Decoder(), this);
+            channel.pipeline().addLast(new Encoder(), decoder, this);
         }
         return this;
     }
@@ -185,12 +192,19 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     public void write(final HttpObject part) {
         if (isTunnel()) {
             channel.write(((HttpContent) part).content(), channel.voidPromise());
-        } else if (part instanceof LastHttpContent) {
-            isSent = true;
-            channel.writeAndFlush(part);
-        } else {
-            // A server may respond and close first. The write then fails, but the response counts.
-            channel.write(part);
+            return;
+        }
+        isSent = part instanceof LastHttpContent;
+        // A server may respond and close first. The write then fails, but the response counts.
+        final ChannelFuture written = isSent ? channel.writeAndFlush(part) : channel.write(part);
+        if (isStream() && part instanceof HttpRequest) {
+            // Without its head, a stream is never opened, and no event would end it.
+            written.addListener(
+                    done -> {
+                        if (!done.isSuccess() && status == 0) {
+                            breakOff("the request could not be written");
+                        }
+                    });
         }
     }
 
@@ -265,6 +279,11 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
         if (part instanceof final HttpContent content && !isInformational && listener != null) {
             final Listener receiver = listener;
             final boolean isLast = part instanceof LastHttpContent;
+            lacksBody &= !content.content().isReadable();
+            if (isLast && lacksBody) {
+                breakOff("its response has a length, but no body");
+                return;
+            }
             if (isLast) {
                 end();
             }
@@ -289,6 +308,13 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
             listener.onInterim(head);
         } else {
             status = code;
+            // Netty checks a stream's length only if some of its body has arrived.
+            lacksBody =
+                    isStream()
+                            && !isHeadRequest
+                            && code != HttpResponseStatus.NO_CONTENT.code()
+                            && code != HttpResponseStatus.NOT_MODIFIED.code()
+                            && HttpUtil.getContentLength(head, 0L) > 0;
             // After an exception, some servers close the connection without announcing it.
             isReusable &=
                     HttpUtil.isKeepAlive(head)
@@ -318,6 +344,7 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
         }
         if (!isReusable
                 || !isSent
+                || decoder.hasSurplus()
                 || channel.bytesBeforeUnwritable()
                         < channel.config().getWriteBufferHighWaterMark()) {
             close();
@@ -335,6 +362,8 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
                 partNs = nowNs;
             }
             listener.onPause();
+        } else if (isReusable && decoder.hasSurplus()) {
+            close();
         }
     }
 
@@ -392,6 +421,11 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
                             // The response is written anew, so no caller sees these irregularities.
                             .setStrictLineParsing(false)
                             .setAllowDuplicateContentLengths(true));
+        }
+
+        /** Bytes after the end of a response would be taken for the beginning of the next. */
+        boolean hasSurplus() {
+            return actualReadableBytes() > 0;
         }
 
         @Override

@@ -9,6 +9,7 @@ import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.time.ZoneId;
 
 /** Creates Netty's event loops. */
 public final class EventLoops {
@@ -32,6 +33,9 @@ public final class EventLoops {
 
     /** Returns loops on daemon threads, which use epoll if the host has it. */
     public static EventLoopGroup open(final int count, final String name) {
+        // Netty's log needs this file just when no descriptor is left, and the error would end the
+        // loop.
+        ZoneId.systemDefault().getRules();
         return new MultiThreadIoEventLoopGroup(
                 count,
                 new DefaultThreadFactory(name, true),

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
@@ -428,6 +430,87 @@ class ProxyTest {
         assertStatus(200, request("GET /", "").head());
         assertStatus(200, request("GET /", "").head());
         assertStatus(502, request("POST /", "Content-Length: 0|").head());
+    }
+
+    @Test
+    void shouldNotTakeAServersSurplusBytesForTheNextResponse() throws Exception {
+        attach(
+                "--slots 16",
+                caller -> {
+                    while (true) {
+                        caller.head();
+                        caller.send(OK + "surplus");
+                    }
+                });
+
+        for (int i = 0; i < 3; i++) {
+            assertStatus(200, request("POST /", "Content-Length: 0|").head());
+        }
+    }
+
+    @Test
+    void shouldNotSendARequestThatFollowsTheLastResponse() throws Exception {
+        final List<String> heads = new CopyOnWriteArrayList<>();
+        attach(
+                "",
+                caller -> {
+                    heads.add(caller.head().split(" ")[1]);
+                    caller.send("HTTP/1.1 200 OK|Connection: close||");
+                });
+        final String follower = "GET /behind HTTP/1.1|Host: " + site + ".default.localhost||";
+
+        try (Wire wire = new Wire(new Socket("127.0.0.1", cluster.port(0)))) {
+            assertStatus(
+                    404,
+                    wire.send(
+                                    "POST / HTTP/1.1|Host: unknown.default.localhost|Content-Length: 1||x"
+                                            + follower)
+                            .rest());
+        }
+
+        assertStatus(200, request("GET /later", "").head());
+        assertEquals(List.of("/later"), heads);
+    }
+
+    @Test
+    void shouldTakeAWaitingUploadOfHttp2OutOfTheQueueWhenItsCallerLeaves() throws Exception {
+        attach(
+                "",
+                caller -> {
+                    caller.head();
+                    caller.send(STREAM).rest();
+                });
+        request("GET /holds", "").head();
+        final Path body = Files.write(directory.resolve("body"), new byte[MIB]);
+
+        curl("/leaves", "--upload-file", body, "--max-time", 2).run().exits(28);
+
+        assertEquals(499, logged("/leaves").path("status").asInt());
+        assertEquals("", logged("/leaves").path("server").asText());
+    }
+
+    @Test
+    void shouldServeAgainAfterItHasRunOutOfFileDescriptors() throws Exception {
+        Program.require("prlimit");
+        attach(
+                "",
+                caller -> {
+                    caller.head();
+                    caller.send(OK);
+                });
+        final long pid = cluster.frontEnd(0).handle().orElseThrow().pid();
+        final String limit =
+                Program.of("prlimit --nofile --noheadings --output SOFT --pid", pid).ok().strip();
+        Program.of("prlimit --nofile=3: --pid", pid).ok();
+        final Wire waiting;
+        try {
+            waiting = request("GET /", "");
+            cluster.awaitLog(cluster.frontEnd(0), "Too many open files");
+        } finally {
+            Program.of("prlimit --nofile=" + limit + ": --pid", pid).ok();
+        }
+
+        assertStatus(200, waiting.head());
     }
 
     @Test

@@ -14,12 +14,17 @@ import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http2.DefaultHttp2ResetFrame;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2FrameCodec;
 import io.netty.handler.codec.http2.Http2FrameStreamException;
+import io.netty.handler.codec.http2.Http2ResetFrame;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -53,8 +58,11 @@ final class Connection extends ChannelDuplexHandler {
     private long waitsForPeerSinceNs;
     private boolean isReadingPipelined;
 
-    /** The number of open streams. */
-    private int streams;
+    /** Whether the last response is sent, so that the client will repeat any further request. */
+    private boolean hasEnded;
+
+    /** The open streams. */
+    private final Set<Channel> streams = new HashSet<>();
 
     /** Whether a body is being sent whose end the client knows only from the connection's. */
     private boolean endsByClosing;
@@ -103,7 +111,7 @@ final class Connection extends ChannelDuplexHandler {
         waitForPeer();
         watch();
         if (isStream()) {
-            parent.streams++;
+            parent.streams.add(channel);
             parent.waitForSelf();
         } else {
             traffic.connections.incrementAndGet();
@@ -158,11 +166,13 @@ final class Connection extends ChannelDuplexHandler {
             if (exchange != null) {
                 exchange.onPeerLeft();
             }
-            if (streams > 0) {
+            if (!streams.isEmpty()) {
                 channel.pipeline().firstContext().close();
             } else if (exchange == null || !exchange.isAnswering()) {
                 context.close();
             }
+        } else if (event instanceof Http2ResetFrame) {
+            channel.close();
         } else {
             ReferenceCountUtil.release(event);
         }
@@ -190,7 +200,7 @@ final class Connection extends ChannelDuplexHandler {
 
     private void read(final HttpObject part) {
         try {
-            if (exchange == null && part instanceof final HttpRequest head) {
+            if (exchange == null && !hasEnded && part instanceof final HttpRequest head) {
                 exchange = new Exchange(this, head);
             }
             if (exchange != null) {
@@ -310,6 +320,10 @@ final class Connection extends ChannelDuplexHandler {
 
     @Override
     public void close(final ChannelHandlerContext context, final ChannelPromise promise) {
+        final Http2FrameCodec http2 = context.pipeline().get(Http2FrameCodec.class);
+        if (http2 != null) {
+            http2.gracefulShutdownTimeoutMillis(0); // Only a drain waits for the client.
+        }
         // Skip the TLS handler, whose close_notify would tell the client that the body is whole.
         (endsByClosing ? channel.pipeline().firstContext() : context).close(promise);
     }
@@ -317,6 +331,7 @@ final class Connection extends ChannelDuplexHandler {
     /** Goes on to the next request, because the current one and its response are complete. */
     void onExchangeEnded() {
         exchange = null;
+        hasEnded = isLast;
         if (isLast) {
             channel.close();
         } else {
@@ -339,7 +354,9 @@ final class Connection extends ChannelDuplexHandler {
         }
         if (!isStream()) {
             traffic.connections.decrementAndGet();
-        } else if (--parent.streams == 0) {
+            // Netty keeps a paused stream open until all of its frames have been read.
+            List.copyOf(streams).forEach(Channel::close);
+        } else if (parent.streams.remove(channel) && parent.streams.isEmpty()) {
             parent.waitForPeer();
         }
     }

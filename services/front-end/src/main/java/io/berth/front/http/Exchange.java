@@ -4,6 +4,7 @@ import io.berth.errors.Failure;
 import io.berth.invoker.Invocation;
 import io.berth.transport.EventLoops;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpContent;
@@ -322,16 +323,20 @@ public final class Exchange implements Invocation.CallerWatch {
             connection.resume();
         } else if (passage != null) {
             passage.onResponseBegun();
+        } else if (response.isPassed()) {
+            connection.cutOff(); // The caller has left, so no body will follow.
         }
     }
 
     private void onSent() {
         passage = null;
+        connection.waitForPeer();
         if (state == State.RECEIVED || sender.isTunnel()) {
             connection.onExchangeEnded();
         } else if (connection.isStream()) {
             // The client need not send the rest of its body (RFC 9113, 8.1).
-            channel.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.NO_ERROR));
+            channel.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.NO_ERROR))
+                    .addListener(ChannelFutureListener.CLOSE);
         } else {
             state = State.DISCARDING;
             connection.resume();
@@ -472,6 +477,7 @@ public final class Exchange implements Invocation.CallerWatch {
 
     /** Writes and releases a part of the response's body. The last one ends the exchange. */
     public void write(final HttpContent part) {
+        passage = part instanceof LastHttpContent && state == State.RECEIVED ? null : passage;
         sender.pass(part);
     }
 

@@ -20,6 +20,11 @@ final class Http2Streams extends ChannelInitializer<Channel> {
     /** What an upload that waits for a slot keeps in memory. */
     private static final int STREAM_WINDOW = 256 << 10;
 
+    /** Netty's 200 would end a busy channel of gRPC, which resets each call that it cancels. */
+    private static final int MAX_RESETS = 3_000;
+
+    private static final int RESETS_SECONDS = 30;
+
     private final Connection connection;
 
     private Http2Streams(final Connection connection) {
@@ -39,6 +44,8 @@ final class Http2Streams extends ChannelInitializer<Channel> {
                                         .maxHeaderListSize(
                                                 BoundedDecoder.MAX_LINE
                                                         + BoundedDecoder.MAX_HEADERS))
+                        .decoderEnforceMaxRstFramesPerWindow(MAX_RESETS, RESETS_SECONDS)
+                        .encoderEnforceMaxRstFramesPerWindow(MAX_RESETS, RESETS_SECONDS)
                         // The server's own drain limits the wait for open streams.
                         .gracefulShutdownTimeoutMillis(-1)
                         .build();

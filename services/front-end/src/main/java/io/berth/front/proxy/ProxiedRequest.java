@@ -266,7 +266,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
         if (head == null) {
             connection.close();
             release(ServerReport.NONE, nowNs);
-            fail(ProxyErrors.BAD_REQUEST, "its path would leave the server's path");
+            fail(ProxyErrors.BAD_REQUEST, "its path or its host is not valid for the server");
             return;
         }
         if (record.server == null) {
