@@ -343,7 +343,10 @@ final class Loans {
         boolean mayIdle = false;
         for (int one = firstBorrower(server); one != NONE; one = lending.next(one)) {
             final int loan = one == except ? NONE : lending.loanOf(one, server);
-            mayIdle |= loan != NONE && loans.held(loan) > 0 && recall(one);
+            if (loan != NONE && loans.held(loan) > 0) {
+                // Even after a recall, a slot is idle between the brief requests of one turn.
+                mayIdle |= recall(one) || loans.held(loan) > loans.get(loan, LoanTable.BUSY);
+            }
         }
         return mayIdle;
     }

@@ -41,7 +41,7 @@ final class BorrowWriter {
                     .serverId(server.id)
                     .returned(server.returned)
                     .requests(server.requests)
-                    .busy(server.busy)
+                    .busy(borrower.lasting(server))
                     .wanted(
                             server.needed > 0
                                     ? Math.min(server.slots, server.held() + server.needed)

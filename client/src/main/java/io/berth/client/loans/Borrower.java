@@ -244,6 +244,12 @@ final class Borrower {
         return server.slots == 1 && servers.size() > 1 && nowNs - server.turnEndNs > ROTATION_NS;
     }
 
+    void returnSpent(final LentServer server, final long nowNs) {
+        if (!mayKeep(server, nowNs)) {
+            giveBack(server, server.idle(), nowNs);
+        }
+    }
+
     private void serveQueue(final long nowNs) {
         while (!waiting.isEmpty()) {
             final LentServer server = choose(nowNs);
@@ -278,6 +284,11 @@ final class Borrower {
             change(server, nowNs);
             sendAt(isBrief ? Math.max(nowNs, sentAtNs() + PACE_NS) : nowNs);
         }
+    }
+
+    /** Returns the requests at a server, unless they end so soon that a sticky key should wait. */
+    int lasting(final LentServer server) {
+        return isBrief && !keeps ? 0 : server.busy;
     }
 
     /** Returns the slots to hold ahead of need. Others stay free, should this client die. */

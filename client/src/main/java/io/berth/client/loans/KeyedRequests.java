@@ -36,6 +36,9 @@ final class KeyedRequests {
             }
             if (home != null && home.busy + home.needed < home.slots) {
                 request.retries = 0;
+                // The balancer would take an idle slot whose turn is over for the one that is
+                // needed.
+                borrower.returnSpent(home, nowNs);
                 await(request, home, nowNs);
                 return null;
             }

@@ -264,7 +264,8 @@ public final class CallJournal {
 
     private void noteArrival(final CallNote note, final int function) {
         note.idle = state.functions.get(function, FunctionTable.IDLE);
-        note.busy = state.functions.get(function, FunctionTable.BUSY);
+        note.busy =
+                state.functions.get(function, FunctionTable.BUSY) + state.lending.lent(function);
         note.booked = state.functions.get(function, FunctionTable.BOOKED);
         note.starting = state.functions.get(function, FunctionTable.STARTING);
         note.ahead = state.functions.get(function, FunctionTable.QUEUED);
