@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -51,7 +52,8 @@ class LentSlotsTest {
                 allHeld.countDown();
                 allHeld.await();
             } else {
-                Thread.sleep(ThreadLocalRandom.current().nextInt(20)); // This is the server's work.
+                // This is the server's work, which the end of the test cuts short.
+                allHeld.await(ThreadLocalRandom.current().nextInt(20), TimeUnit.MILLISECONDS);
             }
             open.decrementAndGet(server);
             caller.send("HTTP/1.1 200 OK|Content-Length: 2||ok");
