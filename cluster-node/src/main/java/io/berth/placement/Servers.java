@@ -411,6 +411,10 @@ public final class Servers {
         if (servers.isWanted(server) && hasLostItsWorker(server)) {
             servers.set(server, ServerTable.DETACHED, 1);
         }
+        if (!servers.isWanted(server)) {
+            // A server is drained to be restarted, so it needs a new check before it serves again.
+            servers.set(server, ServerTable.CHECKED, 0);
+        }
         endRestIfDue(server);
         if (servers.isResting(server)) {
             core.scheduler.wakeAt(function, servers.get(server, ServerTable.RESTS_UNTIL_NS));

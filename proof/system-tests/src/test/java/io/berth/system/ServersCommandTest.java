@@ -251,7 +251,7 @@ class ServersCommandTest {
         berth.expect(2, "servers attach plain ftp://host").has("must look like http://");
         berth.expect(2, "servers attach", unusedAddress(), unusedAddress())
                 .has("name the function first");
-        berth.expect(2, "servers attach plain --slots 0", unusedAddress()).has("1 to 256");
+        berth.expect(2, "servers attach plain --slots 0", unusedAddress()).has("1 to 10000");
 
         assertHas(berth.ok("functions set plain --reserved 4"), "reserved concurrency is 4");
         assertHas(berth.ok("functions create plain --max-queued 7"), "queue limit is 7");
