@@ -16,6 +16,7 @@
     <dependency>
       <groupId>io.berth</groupId><artifactId>worker</artifactId>
       <exclusions>
+        <exclusion><groupId>io.berth</groupId><artifactId>http-client</artifactId></exclusion>
         <exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>io.prometheus</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
