@@ -655,7 +655,7 @@
     <field name="memoryMb" id="11" type="uint32" description="memory of the sandbox"/>
     <field name="sandboxSlots" id="12" type="uint16" description="slots in the sandbox"/>
     <field name="kind" id="13" type="SandboxKind" description="what to start"/>
-    <field name="provisioned" id="16" type="uint8" sinceVersion="3" description="1: the sandbox counts towards provisioned concurrency"/>
+    <field name="provisioned" id="16" type="uint8" sinceVersion="3" description="1: the sandbox counts towards provisioned concurrency, or a seat must pass a health check whatever earlier ones found"/>
     <field name="startTimeoutNs" id="17" type="int64" sinceVersion="3" description="time after which the balancer gives up on the start"/>
     <field name="parentId" id="19" type="uint64" sinceVersion="5" description="if functionId is a partition, its function or version (rule 74); otherwise 0"/>
     <data name="name" id="14" type="varString" description="name of the function, 1 to 64 bytes"/>

@@ -22,5 +22,11 @@ async def asgi(scope, receive, send):
             message = await receive()
             digest.update(message.get("body", b""))
             more = message.get("more_body", False)
-        await send({"type": "http.response.start", "status": 200, "headers": [(b"content-type", b"text/html")]})
+        await send(
+            {
+                "type": "http.response.start",
+                "status": 200,
+                "headers": [(b"content-type", b"text/html")],
+            }
+        )
         await send({"type": "http.response.body", "body": digest.hexdigest().encode()})

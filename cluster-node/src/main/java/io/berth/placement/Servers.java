@@ -586,6 +586,13 @@ public final class Servers {
         return seats.isForwarded(seat) ? servers.code(server) : "";
     }
 
+    /** Returns whether this is a seat whose start must prove that its server is healthy. */
+    boolean isProbe(final int sandbox) {
+        return seats.isSeat(sandbox)
+                && seats.isOnDemand(seats.serverOf(sandbox))
+                && servers.get(seats.serverOf(sandbox), ServerTable.CHECKED) == 0;
+    }
+
     // ---- rests
     // A server that returns only errors is always idle, so it would get nearly all calls. It rests
     // only while another server does better.

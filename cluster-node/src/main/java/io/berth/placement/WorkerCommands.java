@@ -235,7 +235,7 @@ public final class WorkerCommands {
         start.sandboxSlots = state.sandboxes.isShared(sandbox) ? functions.perSandbox(function) : 1;
         start.kind = SandboxKind.get((short) functions.get(function, FunctionTable.KIND));
         start.startTimeoutNs = state.settings.startTimeoutNs();
-        start.isProvisioned = core.provisioned.isHeld(sandbox);
+        start.isProvisioned = core.provisioned.isHeld(sandbox) || core.servers.isProbe(sandbox);
         start.functionName = functions.get(function, FunctionTable.NAME);
         start.code =
                 state.seats.isSeat(sandbox)

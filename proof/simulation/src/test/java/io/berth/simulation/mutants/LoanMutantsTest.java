@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Each check of the simulation of loans catches a mistake that is planted in the code. */
 @Tag("long")
 class LoanMutantsTest {
-    private static final int SEEDS = 16;
+    private static final int SEEDS = 64;
     private static final Path HEART = Path.of("cluster-node/src/main/java/io/berth/placement");
     private static final Path CLIENT = Path.of("client/src/main/java/io/berth/client");
     private static final MutantCompiler COMPILER = new MutantCompiler();

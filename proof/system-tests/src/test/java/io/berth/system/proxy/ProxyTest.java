@@ -514,27 +514,30 @@ class ProxyTest {
     }
 
     @Test
-void shouldCutAStreamOffBeforeItsSlotCouldBeLentAgain() throws Exception {
-attach("--timeout 1s", caller -> {
-final boolean isEndless = caller.head().startsWith("GET /endless");
-caller.send(isEndless ? STREAM + "3|one|" : OK).rest();
-});
-final Wire stream = request("GET /endless", "");
-stream.until("one|");
+    void shouldCutAStreamOffBeforeItsSlotCouldBeLentAgain() throws Exception {
+        attach(
+                "--timeout 1s",
+                caller -> {
+                    final boolean isEndless = caller.head().startsWith("GET /endless");
+                    caller.send(isEndless ? STREAM + "3|one|" : OK).rest();
+                });
+        final Wire stream = request("GET /endless", "");
+        stream.until("one|");
 
-cluster.strike(Signal.STOP, cluster.node(0));
-try {
-assertEquals("", stream.rest());
-} finally {
-cluster.strike(Signal.CONT, cluster.node(0));
-}
+        cluster.strike(Signal.STOP, cluster.node(0));
+        try {
+            assertEquals("", stream.rest());
+        } finally {
+            cluster.strike(Signal.CONT, cluster.node(0));
+        }
 
-assertTrue(logged("/endless").path("reason").asText().contains("no contact with the cluster"));
-cluster.awaitActiveWorkers(1);
-cluster.awaitNothingHeld();
-}
+        assertTrue(
+                logged("/endless").path("reason").asText().contains("no contact with the cluster"));
+        cluster.awaitActiveWorkers(1);
+        cluster.awaitNothingHeld();
+    }
 
-@Test
+    @Test
     void shouldPassTheRequestsOfALabelledFunctionThroughAWorker() throws Exception {
         attach(
                 "",

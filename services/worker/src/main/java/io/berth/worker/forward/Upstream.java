@@ -101,6 +101,8 @@ final class Upstream {
     void add(final ServerSeat seat) {
         seats.add(seat);
         seat.join(this);
+        // The balancer sets this flag if earlier checks no longer count, as after a drain.
+        isHealthy &= isWatched || !seat.spec.isProvisioned();
         if (isWatched) {
             seat.onHealthy();
         } else if (!isChecking) {
