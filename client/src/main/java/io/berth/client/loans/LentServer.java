@@ -96,7 +96,7 @@ public final class LentServer {
         return borrower.timeoutNs;
     }
 
-    /** Returns whether every request must be closed, because its slot is about to be lent anew. */
+    /** Returns whether every request must be closed, because its slot is about to be lent again. */
     public boolean isOver(final long nowNs) {
         return nowNs >= borrower.fenceNs;
     }

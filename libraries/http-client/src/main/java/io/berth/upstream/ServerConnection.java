@@ -418,7 +418,7 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
                             // half as long again.
                             .setMaxHeaderSize(PassThrough.MAX_HEAD / 2)
                             .setMaxChunkSize(Integer.MAX_VALUE)
-                            // The response is written anew, so no caller sees these irregularities.
+                            // The response is re-encoded, so no caller sees these irregularities.
                             .setStrictLineParsing(false)
                             .setAllowDuplicateContentLengths(true));
         }

@@ -328,7 +328,7 @@ final class Connection extends ChannelDuplexHandler {
         (endsByClosing ? channel.pipeline().firstContext() : context).close(promise);
     }
 
-    /** Goes on to the next request, because the current one and its response are complete. */
+    /** Reads the next request, because the current one and its response are complete. */
     void onExchangeEnded() {
         exchange = null;
         hasEnded = isLast;

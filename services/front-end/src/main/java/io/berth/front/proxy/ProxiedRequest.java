@@ -32,7 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One request on its way to a server, and its response on the way back. Each side is read only
+ * Forwards one request to a server, and returns its response to the caller. Each side is read only
  * while the other can be written. It holds a slot until the server is done. Runs on the event loop
  * of the caller's connection.
  */
