@@ -8,7 +8,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
@@ -29,9 +28,6 @@ import io.netty.handler.codec.http.HttpResponseDecoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.netty.handler.codec.http2.Http2StreamChannel;
-import io.netty.handler.codec.http2.Http2StreamFrameToHttpObjectCodec;
-import io.netty.handler.codec.http2.HttpConversionUtil;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.CharsetUtil;
 import io.netty.util.ReferenceCountUtil;
@@ -42,7 +38,8 @@ import java.util.List;
  * A connection to a server that carries one request at a time, or a stream of HTTP/2 that carries
  * one in all. Runs on the event loop.
  */
-public final class ServerConnection extends ChannelInboundHandlerAdapter {
+public final class ServerConnection extends ChannelInboundHandlerAdapter
+        implements StreamCarrier.Receiver {
     /**
      * Receives the response to a request. Either {@link #onEnd} or {@link #onBroken} comes last.
      */
@@ -85,7 +82,10 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     /** When the connection was last given back for reuse. Only its pool uses this. */
     public long idleSinceNs;
 
+    /** The socket, which streams share. */
     private final Channel channel;
+
+    private final Carrier carrier;
     private final boolean isPlain;
 
     /** Null for a stream. */
@@ -103,26 +103,24 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     private boolean lacksBody;
     private boolean isReusable;
 
-    ServerConnection(final InetAddress address, final Channel channel) {
+    ServerConnection(final InetAddress address, final Channel channel, final Carrier carrier) {
         this.address = address;
         this.channel = channel;
+        this.carrier = carrier;
         isReusable = !isStream();
         decoder = isStream() ? null : new Decoder();
         isPlain = !isStream() && channel.pipeline().get(SslHandler.class) == null;
     }
 
-    /** Adds the codec and this handler to the new channel. */
-    ServerConnection install() {
-        if (isStream()) {
-            channel.pipeline().addLast(new Http2StreamFrameToHttpObjectCodec(false), this);
-        } else {
-            channel.pipeline().addLast(new Encoder(), decoder, this);
-        }
-        return this;
+    /** Adds the codec of HTTP/1.1 and a connection to the new channel. */
+    static void install(final InetAddress address, final Channel channel) {
+        final ServerConnection connection =
+                new ServerConnection(address, channel, Carrier.of(channel));
+        channel.pipeline().addLast(new Encoder(), connection.decoder, connection);
     }
 
     boolean isStream() {
-        return channel instanceof Http2StreamChannel;
+        return carrier instanceof StreamCarrier;
     }
 
     EventLoop loop() {
@@ -191,29 +189,26 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     /** Writes a part of the request, and releases it. The last part is flushed. */
     public void write(final HttpObject part) {
         if (isTunnel()) {
-            channel.write(((HttpContent) part).content(), channel.voidPromise());
+            carrier.write(((HttpContent) part).content());
             return;
         }
         isSent = part instanceof LastHttpContent;
-        // A server may respond and close first. The write then fails, but the response counts.
-        final ChannelFuture written = isSent ? channel.writeAndFlush(part) : channel.write(part);
-        if (isStream() && part instanceof HttpRequest) {
-            // Without its head, a stream is never opened, and no event would end it.
-            written.addListener(
-                    done -> {
-                        if (!done.isSuccess() && status == 0) {
-                            breakOff("the request could not be written");
-                        }
-                    });
+        if (isSent) {
+            carrier.writeAndFlush(part);
+        } else if (isStream()) {
+            carrier.write(part);
+        } else {
+            // A server may respond and close first. The write then fails, but the response counts.
+            channel.write(part);
         }
     }
 
     public void flush() {
-        channel.flush();
+        carrier.flush();
     }
 
     public boolean isWritable() {
-        return channel.isWritable();
+        return carrier.isWritable();
     }
 
     private boolean isTunnel() {
@@ -222,10 +217,10 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
 
     /** Stops or resumes reading, so that a slow reader holds the server back. */
     public void setReading(final boolean isReading) {
-        if (isReading && !channel.config().isAutoRead()) {
+        if (isReading && !carrier.isReading()) {
             partNs = 0; // The pause was not the server's.
         }
-        channel.config().setAutoRead(isReading);
+        carrier.setReading(isReading);
     }
 
     void listen(final Listener receiver) {
@@ -248,11 +243,16 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     public void close() {
         listener = null;
         isReusable = false;
-        channel.close();
+        carrier.close();
     }
 
     @Override
     public void channelRead(final ChannelHandlerContext context, final Object message) {
+        onRead(message);
+    }
+
+    @Override
+    public void onRead(final Object message) {
         try {
             if (listener == null) {
                 close();
@@ -297,9 +297,6 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     private void readHead(final HttpResponse head) {
         final int code = head.status().code();
         isInformational = code < HttpResponseStatus.OK.code();
-        if (isStream()) {
-            head.headers().remove(HttpConversionUtil.ExtensionHeaderNames.STREAM_ID.text());
-        }
         if (code < HttpResponseStatus.CONTINUE.code() || code > 999) {
             breakOff("it returned the status " + code);
         } else if (code == HttpResponseStatus.SWITCHING_PROTOCOLS.code()) {
@@ -339,9 +336,6 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     private void end() {
         listener = null;
         // A server that responds early would take the rest of the body for the next request.
-        if (isStream() && isSent) {
-            return;
-        }
         if (!isReusable
                 || !isSent
                 || decoder.hasSurplus()
@@ -355,6 +349,11 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelReadComplete(final ChannelHandlerContext context) {
+        onReadComplete();
+    }
+
+    @Override
+    public void onReadComplete() {
         if (listener != null) {
             if (status != 0) {
                 final long nowNs = System.nanoTime();
@@ -369,13 +368,23 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelWritabilityChanged(final ChannelHandlerContext context) {
-        if (listener != null && channel.isWritable()) {
+        onWritabilityChanged();
+    }
+
+    @Override
+    public void onWritabilityChanged() {
+        if (listener != null && carrier.isWritable()) {
             listener.onWritable();
         }
     }
 
     @Override
     public void channelInactive(final ChannelHandlerContext context) {
+        onClosed();
+    }
+
+    @Override
+    public void onClosed() {
         final Listener receiver = listener;
         if (receiver != null && isTunnel()) {
             listener = null;

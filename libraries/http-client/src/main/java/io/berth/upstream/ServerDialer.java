@@ -67,7 +67,7 @@ public final class ServerDialer {
     private long resolvedNs;
     private boolean isRefreshing;
 
-    private final List<Http2Connection> shared = new ArrayList<>();
+    private final List<SharedConnection> shared = new ArrayList<>();
 
     /** The connection of HTTP/2 that is being opened, or null. */
     private Future<Channel> sharing;
@@ -160,8 +160,8 @@ public final class ServerDialer {
 
     private void onShared(final Future<Channel> dialed) {
         sharing = null;
-        final Http2Connection connection =
-                dialed.isSuccess() ? dialed.getNow().pipeline().get(Http2Connection.class) : null;
+        final SharedConnection connection =
+                dialed.isSuccess() ? dialed.getNow().pipeline().get(SharedConnection.class) : null;
         if (connection != null) {
             shared.add(connection);
         }
@@ -318,16 +318,16 @@ public final class ServerDialer {
                     channel.pipeline().addLast(handler);
                 }
                 if (usesHttp2) {
-                    new Http2Connection(address, channel).install();
+                    new SharedConnection(address, channel).install();
                 } else {
-                    new ServerConnection(address, channel).install();
+                    ServerConnection.install(address, channel);
                 }
             }
         };
     }
 
     private void awaitHandshake(final Channel channel, final Promise<Channel> opened) {
-        final Http2Connection http2 = channel.pipeline().get(Http2Connection.class);
+        final SharedConnection http2 = channel.pipeline().get(SharedConnection.class);
         final SslHandler handler = channel.pipeline().get(SslHandler.class);
         final Future<?> handshake =
                 http2 != null

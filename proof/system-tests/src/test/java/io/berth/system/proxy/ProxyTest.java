@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.ops.local.Signal;
-import io.berth.system.TestCluster;
 import io.berth.testing.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,83 +23,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What a front end passes between callers and servers, byte for byte. */
 @Tag("long")
 @Timeout(120)
-class ProxyTest {
-    private static final String OK = "HTTP/1.1 200 OK|Content-Length: 2||ok";
-    private static final String STREAM = "HTTP/1.1 200 OK|Transfer-Encoding: chunked||";
+class ProxyTest extends ProxyFixture {
     private static final String UPGRADE = "Upgrade: websocket|Connection: keep-alive, Upgrade|";
-    private static final int MIB = 1 << 20;
-
-    @TempDir private static Path directory;
-    private static TestCluster cluster;
-    private static int sites;
-
-    private String site;
-
-    @BeforeAll
-    static void start() {
-        cluster =
-                TestCluster.of(
-                        TestCluster.oneNode()
-                                .workers(1)
-                                .workerLabel(0, "inside")
-                                .frontEnds(1)
-                                .separate(true)
-                                .frontEndProperty(
-                                        "berth.front.access.log",
-                                        directory.resolve("access.log").toString()));
-        cluster.local().frontEnds().awaitReady();
-    }
-
-    @AfterAll
-    static void stop() {
-        cluster.close();
-    }
-
-    private Wire.Server attach(final String options, final Wire.Script script) throws IOException {
-        final Wire.Server server = cluster.own(new Wire.Server(script));
-        site = "s" + ++sites;
-        cluster.berthByAddress()
-                .ok(("servers attach " + site + " " + server.address() + " " + options).strip());
-        cluster.berthByAddress().ok("routes add %s ANY $default %1$s".formatted(site));
-        return server;
-    }
-
-    private Wire request(final String line, final String headers) throws IOException {
-        return cluster.own(Wire.request(cluster.port(0), site, line, headers));
-    }
-
-    private static void assertStatus(final int status, final String head) {
-        assertTrue(head.startsWith("HTTP/1.1 " + status), head);
-    }
-
-    private JsonNode logged(final String path) {
-        final AtomicReference<JsonNode> found = new AtomicReference<>();
-        cluster.await(
-                "a line for " + path,
-                () -> {
-                    TestCluster.read(directory.resolve("access.log"))
-                            .lines()
-                            .filter(
-                                    line ->
-                                            line.contains('"' + site + '.')
-                                                    && line.contains('"' + path + '"')
-                                                    && line.endsWith("}"))
-                            .forEach(line -> found.set(TestCluster.parse(line)));
-                    return found.get() != null;
-                });
-        return found.get();
-    }
 
     @Test
     void shouldStreamBothWaysAtOnceFarBeyondTheLimitOfACall() throws Exception {
@@ -245,13 +175,6 @@ class ProxyTest {
         assertTrue(logged("/length").path("reason").asText().startsWith("the server failed"));
     }
 
-    private Program curl(final String path, final Object... more) {
-        Program.require("curl");
-        final List<Object> words = new ArrayList<>(List.of(more));
-        words.addAll(List.of("-H", "Host: " + site + ".default.localhost", cluster.url(0) + path));
-        return Program.of("curl --silent --noproxy * --http2-prior-knowledge", words.toArray());
-    }
-
     @Test
     void shouldServeHttp2FromAServerOfHttp1() throws Exception {
         attach(
@@ -271,6 +194,24 @@ class ProxyTest {
                         && seen.endsWith("the body2"),
                 seen);
         assertFalse(seen.contains("http2"), seen);
+    }
+
+    @Test
+    void shouldCloseAConnectionThatIsIdleAfterALargeResponse() throws Exception {
+        attach(
+                "",
+                caller -> {
+                    caller.head();
+                    write(
+                            caller.send("HTTP/1.1 200 OK|Content-Length: " + 32 * MIB + "||"),
+                            new Random(1),
+                            32,
+                            new AtomicLong());
+                });
+        final Wire wire = request("GET /", "");
+        wire.head();
+
+        assertEquals(32 * MIB, wire.in.readAllBytes().length);
     }
 
     @Test

@@ -65,7 +65,7 @@ final class BoundedDecoder extends HttpRequestDecoder {
         if (isHttp1) {
             super.decode(context, in, out);
         } else if (length == PREFACE.readableBytes()) {
-            Http2Streams.replace(context);
+            context.pipeline().get(Connection.class).becomeHttp2();
         }
     }
 

@@ -1,22 +1,21 @@
 package io.berth.front.http;
 
+import io.berth.upstream.Carrier;
+import io.berth.upstream.Http2Link;
+import io.berth.upstream.StreamCarrier;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseEncoder;
-import io.netty.handler.codec.http2.DefaultHttp2ResetFrame;
 import io.netty.handler.codec.http2.Http2Error;
-import io.netty.handler.codec.http2.Http2Exception;
-import io.netty.handler.codec.http2.Http2FrameCodec;
-import io.netty.handler.codec.http2.Http2FrameStreamException;
-import io.netty.handler.codec.http2.Http2ResetFrame;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -34,12 +33,19 @@ import javax.net.ssl.SSLException;
  * A caller's connection, which carries {@link Exchange exchanges} one at a time and in order. A
  * stream of HTTP/2 is such a connection too, with one exchange. Runs on the channel's event loop.
  */
-final class Connection extends ChannelDuplexHandler {
+final class Connection extends ChannelDuplexHandler
+        implements StreamCarrier.Receiver, Http2Link.Owner {
+    static final int MAX_STREAMS = 128;
+
     private static final long NOT_WAITING = Long.MIN_VALUE;
 
     final RequestRouter router;
     final Traffic traffic;
+
+    /** The socket, which streams share. */
     Channel channel;
+
+    Carrier carrier;
     boolean hasTls;
 
     /** Whether the current response is the last. */
@@ -62,7 +68,7 @@ final class Connection extends ChannelDuplexHandler {
     private boolean hasEnded;
 
     /** The open streams. */
-    private final Set<Channel> streams = new HashSet<>();
+    private Set<Connection> streams = Set.of();
 
     /** Whether a body is being sent whose end the client knows only from the connection's. */
     private boolean endsByClosing;
@@ -88,11 +94,29 @@ final class Connection extends ChannelDuplexHandler {
         this.parent = parent;
     }
 
-    /** Returns the handler for a stream of this connection. */
-    Connection newStream() {
+    /** Replaces HTTP/1.1, whose decoder passes on the bytes that it has read. */
+    void becomeHttp2() {
+        final ChannelPipeline pipeline = channel.pipeline();
+        streams = new HashSet<>();
+        pipeline.replace(
+                HttpResponseEncoder.class,
+                null,
+                Http2Link.toCaller(
+                        MAX_STREAMS, BoundedDecoder.MAX_LINE + BoundedDecoder.MAX_HEADERS, this));
+        pipeline.remove(BoundedDecoder.class);
+    }
+
+    @Override
+    public Connection onStream(final StreamCarrier opened) {
         final Connection stream = new Connection(router, traffic, limits, this);
+        stream.channel = channel;
+        stream.carrier = opened;
         stream.hasTls = hasTls;
         stream.isLast = true;
+        stream.owner = traffic.withoutTenant;
+        stream.waitForPeer();
+        streams.add(stream);
+        waitForSelf();
         return stream;
     }
 
@@ -107,16 +131,12 @@ final class Connection extends ChannelDuplexHandler {
     @Override
     public void channelActive(final ChannelHandlerContext context) {
         channel = context.channel();
+        carrier = Carrier.of(channel);
         owner = traffic.withoutTenant;
         waitForPeer();
         watch();
-        if (isStream()) {
-            parent.streams.add(channel);
-            parent.waitForSelf();
-        } else {
-            traffic.connections.incrementAndGet();
-            traffic.touchUnclaimed(channel);
-        }
+        traffic.connections.incrementAndGet();
+        traffic.touchUnclaimed(channel);
     }
 
     void onTls() {
@@ -136,22 +156,27 @@ final class Connection extends ChannelDuplexHandler {
         waitsForPeerSinceNs = NOT_WAITING;
     }
 
+    /** One timer serves a socket and its streams. */
     private void watch() {
-        final long waitedNs =
-                waitsForPeerSinceNs == NOT_WAITING ? 0 : System.nanoTime() - waitsForPeerSinceNs;
-        timer =
-                channel.eventLoop()
-                        .schedule(
-                                this::watch,
-                                limits.idleNs() - waitedNs % limits.idleNs(),
-                                TimeUnit.NANOSECONDS);
-        if (waitedNs >= limits.idleNs()) {
-            channel.close();
+        final long nowNs = System.nanoTime();
+        long leftNs = closeIfIdle(nowNs);
+        for (final Connection stream : List.copyOf(streams)) {
+            leftNs = Math.min(leftNs, stream.closeIfIdle(nowNs));
         }
+        timer = channel.eventLoop().schedule(this::watch, leftNs, TimeUnit.NANOSECONDS);
+    }
+
+    /** Returns the time until it must be checked again. */
+    private long closeIfIdle(final long nowNs) {
+        final long waitedNs = waitsForPeerSinceNs == NOT_WAITING ? 0 : nowNs - waitsForPeerSinceNs;
+        if (waitedNs >= limits.idleNs()) {
+            carrier.close();
+        }
+        return limits.idleNs() - waitedNs % limits.idleNs();
     }
 
     boolean hasPeerLeft() {
-        return hasPeerStopped || !channel.isActive();
+        return hasPeerStopped || !carrier.isActive();
     }
 
     @Override
@@ -171,8 +196,7 @@ final class Connection extends ChannelDuplexHandler {
             } else if (exchange == null || !exchange.isAnswering()) {
                 context.close();
             }
-        } else if (event instanceof Http2ResetFrame) {
-            channel.close();
+
         } else {
             ReferenceCountUtil.release(event);
         }
@@ -186,13 +210,18 @@ final class Connection extends ChannelDuplexHandler {
 
     @Override
     public void channelRead(final ChannelHandlerContext context, final Object message) {
+        onRead(message);
+    }
+
+    @Override
+    public void onRead(final Object message) {
         final Object part =
                 message instanceof final ByteBuf bytes ? new DefaultHttpContent(bytes) : message;
-        if (!(part instanceof HttpObject) || !channel.isActive()) {
+        if (!(part instanceof HttpObject) || !carrier.isActive()) {
             ReferenceCountUtil.release(part);
         } else if (isPaused() || !pipelined.isEmpty()) {
             pipelined.add((HttpObject) part);
-            channel.config().setAutoRead(false);
+            carrier.setReading(false);
         } else {
             read((HttpObject) part);
         }
@@ -213,6 +242,11 @@ final class Connection extends ChannelDuplexHandler {
 
     @Override
     public void channelReadComplete(final ChannelHandlerContext context) {
+        onReadComplete();
+    }
+
+    @Override
+    public void onReadComplete() {
         if (exchange != null) {
             exchange.onReadComplete();
         }
@@ -220,7 +254,7 @@ final class Connection extends ChannelDuplexHandler {
 
     /** Passes on what has arrived during a pause, and reads more unless it pauses again. */
     void resume() {
-        if (isReadingPipelined || !channel.isActive()) {
+        if (isReadingPipelined || !carrier.isActive()) {
             return;
         }
         isReadingPipelined = true;
@@ -231,19 +265,18 @@ final class Connection extends ChannelDuplexHandler {
         } finally {
             isReadingPipelined = false;
         }
-        channelReadComplete(null);
+        onReadComplete();
         if (!hasPeerStopped) {
-            channel.config()
-                    .setAutoRead(
-                            pipelined.isEmpty() && (exchange == null || !exchange.isHoldingBody()));
+            carrier.setReading(
+                    pipelined.isEmpty() && (exchange == null || !exchange.isHoldingBody()));
         } else if (exchange == null || !exchange.isAnswering()) {
-            channel.close();
+            carrier.close();
         }
     }
 
     /** Reads nothing more until {@link #resume}. */
     void pause() {
-        channel.config().setAutoRead(false);
+        carrier.setReading(false);
     }
 
     /** Leaves HTTP. Returns false if the client has not waited for the response that allows it. */
@@ -296,6 +329,11 @@ final class Connection extends ChannelDuplexHandler {
 
     @Override
     public void channelWritabilityChanged(final ChannelHandlerContext context) {
+        onWritabilityChanged();
+    }
+
+    @Override
+    public void onWritabilityChanged() {
         if (exchange != null) {
             exchange.onWritabilityChanged();
         }
@@ -311,16 +349,17 @@ final class Connection extends ChannelDuplexHandler {
 
     /** Ends a response so that the client cannot take it for whole. */
     void cutOff() {
-        if (isStream()) {
-            channel.write(new DefaultHttp2ResetFrame(Http2Error.INTERNAL_ERROR));
+        if (carrier instanceof final StreamCarrier stream) {
+            stream.reset(Http2Error.INTERNAL_ERROR);
+        } else {
+            channel.flush();
+            channel.close();
         }
-        channel.flush();
-        channel.close();
     }
 
     @Override
     public void close(final ChannelHandlerContext context, final ChannelPromise promise) {
-        final Http2FrameCodec http2 = context.pipeline().get(Http2FrameCodec.class);
+        final Http2Link http2 = context.pipeline().get(Http2Link.class);
         if (http2 != null) {
             http2.gracefulShutdownTimeoutMillis(0); // Only a drain waits for the client.
         }
@@ -333,7 +372,7 @@ final class Connection extends ChannelDuplexHandler {
         exchange = null;
         hasEnded = isLast;
         if (isLast) {
-            channel.close();
+            carrier.close();
         } else {
             resume();
         }
@@ -344,6 +383,12 @@ final class Connection extends ChannelDuplexHandler {
     @Override
     public void channelInactive(final ChannelHandlerContext context) {
         timer.cancel(false);
+        onClosed();
+        traffic.connections.decrementAndGet();
+    }
+
+    @Override
+    public void onClosed() {
         if (exchange != null) {
             exchange.onClosed();
         }
@@ -352,28 +397,19 @@ final class Connection extends ChannelDuplexHandler {
         if (!isStream() || owner != traffic.withoutTenant) {
             traffic.releaseConnection(channel, owner);
         }
-        if (!isStream()) {
-            traffic.connections.decrementAndGet();
-            // Netty keeps a paused stream open until all of its frames have been read.
-            List.copyOf(streams).forEach(Channel::close);
-        } else if (parent.streams.remove(channel) && parent.streams.isEmpty()) {
+        if (isStream() && parent.streams.remove(this) && parent.streams.isEmpty()) {
             parent.waitForPeer();
         }
     }
 
     @Override
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause) {
-        // A failed TLS handshake or a broken frame is the peer's error, and anybody can cause one.
+        // A failed TLS handshake is the peer's error, and anybody can cause one.
         if (!(cause instanceof IOException
-                || cause instanceof Http2Exception
-                || cause instanceof Http2FrameStreamException
-                || cause.getCause() instanceof Http2Exception
                 || cause.getCause() instanceof SSLException
                 || cause.getCause() instanceof RejectedExecutionException)) {
             router.tell("a connection", cause);
         }
-        if (!(cause instanceof Http2FrameStreamException) || isStream()) {
-            channel.close();
-        }
+        channel.close();
     }
 }

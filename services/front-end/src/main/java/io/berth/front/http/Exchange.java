@@ -3,8 +3,8 @@ package io.berth.front.http;
 import io.berth.errors.Failure;
 import io.berth.invoker.Invocation;
 import io.berth.transport.EventLoops;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
+import io.berth.upstream.Carrier;
+import io.berth.upstream.StreamCarrier;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpContent;
@@ -15,9 +15,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.netty.handler.codec.http2.DefaultHttp2ResetFrame;
 import io.netty.handler.codec.http2.Http2Error;
-import io.netty.handler.codec.http2.HttpConversionUtil;
 import io.netty.util.AsciiString;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -52,7 +50,7 @@ public final class Exchange implements Invocation.CallerWatch {
     }
 
     private final Connection connection;
-    private final Channel channel;
+    private final Carrier carrier;
     private final Request request;
     private final long beganNs = System.nanoTime();
     private final ResponseSender sender;
@@ -78,13 +76,8 @@ public final class Exchange implements Invocation.CallerWatch {
 
     Exchange(final Connection connection, final HttpRequest head) {
         this.connection = connection;
-        channel = connection.channel;
+        carrier = connection.carrier;
         account = connection.traffic.withoutTenant;
-        if (connection.isStream()) {
-            head.headers()
-                    .remove(HttpConversionUtil.ExtensionHeaderNames.STREAM_ID.text())
-                    .remove(HttpConversionUtil.ExtensionHeaderNames.SCHEME.text());
-        }
         request = connection.router.route(head, connection.peer(), connection.hasTls);
         request.exchange(this);
         sender =
@@ -140,7 +133,7 @@ public final class Exchange implements Invocation.CallerWatch {
             rest.completeExceptionally(refusal);
         } else if (isDispatched) {
             // The server has a part of the request, which must not look whole.
-            channel.close();
+            carrier.close();
         } else {
             dropUpload();
             send(RequestRouter.withRoom(account, request.route().responseTo(refusal)));
@@ -190,12 +183,12 @@ public final class Exchange implements Invocation.CallerWatch {
         } else {
             state = State.ADMITTING;
             connection.waitForSelf();
-            tenant.whenCompleteAsync((any, failure) -> resume(head, tenant), channel.eventLoop());
+            tenant.whenCompleteAsync((any, failure) -> resume(head, tenant), loop());
         }
     }
 
     private void resume(final HttpRequest head, final CompletableFuture<String> tenant) {
-        if (channel.isActive()) {
+        if (carrier.isActive()) {
             state = State.RECEIVING;
             connection.waitForPeer();
             try {
@@ -285,7 +278,7 @@ public final class Exchange implements Invocation.CallerWatch {
     // ---- the response
 
     private void sendLater(final Response response) {
-        final EventLoop loop = channel.eventLoop();
+        final EventLoop loop = loop();
         if (response.isPassed() && loop.inEventLoop()) {
             send(response);
         } else if (!response.isPassed()
@@ -333,10 +326,9 @@ public final class Exchange implements Invocation.CallerWatch {
         connection.waitForPeer();
         if (state == State.RECEIVED || sender.isTunnel()) {
             connection.onExchangeEnded();
-        } else if (connection.isStream()) {
+        } else if (carrier instanceof final StreamCarrier stream) {
             // The client need not send the rest of its body (RFC 9113, 8.1).
-            channel.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.NO_ERROR))
-                    .addListener(ChannelFutureListener.CLOSE);
+            stream.reset(Http2Error.NO_ERROR);
         } else {
             state = State.DISCARDING;
             connection.resume();
@@ -344,7 +336,7 @@ public final class Exchange implements Invocation.CallerWatch {
     }
 
     void onWritabilityChanged() {
-        if (passage != null && isAnswered && !channel.isWritable()) {
+        if (passage != null && isAnswered && !carrier.isWritable()) {
             connection.waitForPeer();
         } else if (passage != null && isAnswered) {
             connection.waitForSelf();
@@ -406,7 +398,7 @@ public final class Exchange implements Invocation.CallerWatch {
     // ---- for a handler that passes the request through
 
     public EventLoop loop() {
-        return channel.eventLoop();
+        return connection.channel.eventLoop();
     }
 
     /** Returns whether the request could become a WebSocket. */
@@ -486,7 +478,7 @@ public final class Exchange implements Invocation.CallerWatch {
     }
 
     public boolean isWritable() {
-        return channel.isWritable();
+        return carrier.isWritable();
     }
 
     /** Ends the response so that the client cannot take it for whole. */

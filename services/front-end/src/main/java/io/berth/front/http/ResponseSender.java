@@ -3,6 +3,7 @@ package io.berth.front.http;
 import io.berth.transport.EventLoops;
 import io.berth.transport.HttpHeads;
 import io.berth.transport.ShortWrites;
+import io.berth.upstream.Carrier;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -31,6 +32,7 @@ final class ResponseSender {
 
     private final Connection connection;
     private final Channel channel;
+    private final Carrier carrier;
     private final Request request;
     private final boolean isOldHttp;
     private final Runnable onSent;
@@ -59,6 +61,7 @@ final class ResponseSender {
         this.isOldHttp = isOldHttp;
         this.onSent = onSent;
         channel = connection.channel;
+        carrier = connection.carrier;
         gathered = new GatheredParts(channel);
     }
 
@@ -75,7 +78,7 @@ final class ResponseSender {
     }
 
     void sendInterim(final HttpResponseStatus status, final HttpHeaders headers) {
-        channel.writeAndFlush(
+        carrier.writeAndFlush(
                 new DefaultFullHttpResponse(
                         HttpVersion.HTTP_1_1,
                         status,
@@ -147,7 +150,7 @@ final class ResponseSender {
 
     /** Begins to send the response. Returns false if nobody will get it. */
     boolean begin() {
-        if (!channel.isActive()) {
+        if (!carrier.isActive()) {
             drop();
             return false;
         }
@@ -170,10 +173,10 @@ final class ResponseSender {
     }
 
     private boolean beginTunnel() {
-        channel.writeAndFlush(withBody(takeHead(), LastHttpContent.EMPTY_LAST_CONTENT));
-        final boolean isOpen = channel.isActive() && connection.becomeTunnel();
+        carrier.writeAndFlush(withBody(takeHead(), LastHttpContent.EMPTY_LAST_CONTENT));
+        final boolean isOpen = carrier.isActive() && connection.becomeTunnel();
         if (!isOpen) {
-            channel.close();
+            carrier.close();
         }
         return isOpen;
     }
@@ -208,9 +211,9 @@ final class ResponseSender {
             return;
         }
         if (head != null) {
-            channel.write(takeHead(), channel.voidPromise());
+            carrier.write(takeHead());
         }
-        channel.write(isTunnel ? part.content() : part, channel.voidPromise());
+        carrier.write(isTunnel ? part.content() : part);
     }
 
     private void passWhole(final HttpResponse first, final LastHttpContent last) {
@@ -229,10 +232,10 @@ final class ResponseSender {
 
     void flush() {
         if (head != null) {
-            channel.write(takeHead(), channel.voidPromise());
+            carrier.write(takeHead());
         }
         if (!gathered.flush()) {
-            channel.flush();
+            carrier.flush();
         }
     }
 
@@ -258,7 +261,7 @@ final class ResponseSender {
         } else if (maySkipPipeline(first, body.length)) {
             writeDirectly(first, body);
         } else if (body.length > Exchange.SLICE) {
-            channel.write(first, channel.voidPromise());
+            carrier.write(first);
             writeSlices(body, 0, this::endBody);
         } else {
             write(
@@ -330,7 +333,7 @@ final class ResponseSender {
 
     private void write(final Object part, final Runnable then) {
         connection.waitForPeer();
-        afterWrite(channel.writeAndFlush(part), then);
+        afterWrite(carrier.writeAndFlush(part), then);
     }
 
     private void afterWrite(final ChannelFuture written, final Runnable then) {
@@ -339,7 +342,7 @@ final class ResponseSender {
         } else if (written.isSuccess() && sending != null) {
             then.run();
         } else {
-            channel.close();
+            carrier.close();
         }
     }
 
