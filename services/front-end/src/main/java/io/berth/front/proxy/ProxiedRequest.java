@@ -4,12 +4,10 @@ import io.berth.client.loans.LentServer;
 import io.berth.client.loans.SlotRequest;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.Rejection;
-import io.berth.front.http.CallEnding;
 import io.berth.front.http.Exchange;
 import io.berth.front.http.PassRecord;
 import io.berth.front.http.Passage;
 import io.berth.front.http.Request;
-import io.berth.front.http.Response;
 import io.berth.schemas.protocol.ServerReport;
 import io.berth.upstream.AbandonedRequest;
 import io.berth.upstream.RequestWriter;
@@ -26,15 +24,12 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.concurrent.Future;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Forwards one request to a server, and returns its response to the caller. Each side is read only
- * while the other can be written. It holds a slot until the server is done. Runs on the event loop
- * of the caller's connection.
+ * Forwards one request to a server, and reads its response. Each side is read only while the other
+ * can be written. It holds a slot until the server is done. Runs on the event loop of the caller's
+ * connection.
  */
 final class ProxiedRequest extends SlotRequest implements Passage, ServerConnection.Listener {
     /** How often a request that has reached no server is sent to another. */
@@ -60,6 +55,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
     private final Request request;
     private final Exchange exchange;
     private final PassRecord record = new PassRecord();
+    private final PassedResponse response;
 
     private int attempts;
     private long askedNs;
@@ -72,24 +68,11 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
     private boolean isReused;
     private boolean hasWholeBody;
     private boolean isSent;
-    private boolean hasLeft;
-    private boolean hasResponded;
+
     private long sentNs;
 
     /** When bytes last passed in either direction. */
     private long activeNs;
-
-    /** Null until the server's head has arrived. */
-    private Response response;
-
-    private long respondedNs;
-    private CompletableFuture<CallEnding> ending;
-
-    /** What has arrived before the head was accepted on another thread; null afterwards. */
-    private List<HttpContent> early;
-
-    private boolean isBegun;
-    private boolean isLogged;
 
     ProxiedRequest(final Proxy proxy, final LoopState state, final PassedCall call) {
         super(StickyKey.hash(call.key()), proxy.waitNs, proxy.mayWait);
@@ -98,6 +81,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
         this.call = call;
         request = call.request();
         exchange = request.exchange();
+        response = new PassedResponse(call, record);
     }
 
     void start() {
@@ -110,7 +94,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
         record.requestBytes = request.body().length;
         request.passed(record);
         exchange.passTo(this);
-        if (!hasLeft) {
+        if (!response.isClosed()) {
             ask(nowNs);
         }
     }
@@ -141,8 +125,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
     }
 
     private void refuse(final EndReason reason, final Rejection details) {
-        if (!hasResponded) {
-            hasResponded = true;
+        if (response.decide()) {
             record.queuedNs += System.nanoTime() - askedNs;
             record.reason = reason.name();
             call.refuse(reason, details);
@@ -150,20 +133,19 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
     }
 
     private void leaveToWorker() {
-        if (!hasResponded) {
-            hasResponded = true;
+        if (response.decide()) {
             request.passed(null);
             call.passToWorker();
         }
     }
 
     private void begin(final LentServer server, final long nowNs) {
-        record.queuedNs += hasLeft ? 0 : nowNs - askedNs;
+        record.queuedNs += response.isClosed() ? 0 : nowNs - askedNs;
         pool = ServerPool.of(server).on(state);
         sentNs = nowNs;
         activeNs = nowNs;
         state.add(this);
-        if (hasLeft) {
+        if (response.isClosed()) {
             release(ServerReport.NONE, nowNs);
         } else if (!proxy.mayDial(pool.pool)) {
             release(ServerReport.NONE, nowNs);
@@ -212,10 +194,10 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
                         return;
                     }
                     connection = opened.getNow();
-                    if (hasLeft || dialing.pool.server.isOver(nowNs)) {
+                    if (response.isClosed() || dialing.pool.server.isOver(nowNs)) {
                         connection.close();
                         release(ServerReport.NONE, nowNs);
-                        fail(ProxyErrors.BAD_GATEWAY, ProxyErrors.LEASE);
+                        response.fail(ProxyErrors.BAD_GATEWAY, ProxyErrors.LEASE);
                         endUnsent(nowNs);
                     } else {
                         send(nowNs);
@@ -228,7 +210,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
         final boolean isOnlyHere = proxy.borrowing.isOnlyUnreachableHere(server);
         release(ServerReport.UNREACHABLE, nowNs);
         endUnsent(nowNs);
-        if (hasLeft) {
+        if (response.isClosed()) {
             return;
         }
         if (isOnlyHere) {
@@ -236,7 +218,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
         } else if (++attempts < ATTEMPTS) {
             ask(nowNs);
         } else {
-            fail(ProxyErrors.BAD_GATEWAY, "cannot connect: " + why);
+            response.fail(ProxyErrors.BAD_GATEWAY, "cannot connect: " + why);
         }
     }
 
@@ -266,7 +248,8 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
         if (head == null) {
             connection.close();
             release(ServerReport.NONE, nowNs);
-            fail(ProxyErrors.BAD_REQUEST, "its path or its host is not valid for the server");
+            response.fail(
+                    ProxyErrors.BAD_REQUEST, "its path or its host is not valid for the server");
             return;
         }
         if (record.server == null) {
@@ -320,7 +303,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
 
     @Override
     public void onWritable() {
-        if (connection != null && !hasLeft) {
+        if (connection != null && !response.isClosed()) {
             activeNs = System.nanoTime();
             exchange.setPassing(connection.isWritable());
         }
@@ -335,26 +318,16 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
 
     @Override
     public void onHead(final HttpResponse head) {
-        response = PassedHeads.responseOf(head, pool.pool);
-        respondedNs = System.nanoTime();
-        activeNs = respondedNs;
-        hasResponded = true;
-        ending = new CompletableFuture<>();
-        request.servedBy(0, 0, ending);
-        call.respond(response);
-        if (!isBegun && !hasLeft) {
-            early = new ArrayList<>();
+        activeNs = System.nanoTime();
+        response.passHead(PassedHeads.responseOf(head, pool.pool), activeNs);
+        if (!response.isFlowing() && !response.isClosed()) {
             connection.setReading(false);
         }
     }
 
     @Override
     public void onResponseBegun() {
-        isBegun = true;
-        if (early != null) {
-            final List<HttpContent> parts = early;
-            early = null;
-            parts.forEach(exchange::write);
+        if (response.begin()) {
             if (pool == null && record.reason != null) {
                 exchange.cutOff();
             } else {
@@ -362,7 +335,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
                 onCallerWritable();
             }
             if (pool == null) {
-                log(System.nanoTime());
+                response.log(System.nanoTime());
             }
         }
     }
@@ -372,25 +345,24 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
         record.responseBytes += part.content().readableBytes();
         if (part instanceof LastHttpContent) {
             // The slot is free before the caller has its response, and can send the next request.
-            final long nowNs = System.nanoTime();
-            endAtServer(true, response.status() >= 500, nowNs);
+            endAtServer(true, response.status() >= 500, System.nanoTime());
         }
-        if (early != null) {
-            early.add(part.retain());
-        } else if (!hasLeft) {
-            exchange.write(part.retain());
-            if (connection != null && !hasLeft && !exchange.isWritable()) {
-                exchange.flush();
-                if (connection != null && !hasLeft) {
-                    connection.setReading(exchange.isWritable());
-                }
+        response.pass(part);
+        if (isRelaying() && !exchange.isWritable()) {
+            exchange.flush();
+            if (isRelaying()) {
+                connection.setReading(exchange.isWritable());
             }
         }
     }
 
+    private boolean isRelaying() {
+        return connection != null && response.isFlowing();
+    }
+
     @Override
     public void onPause() {
-        if (isBegun) {
+        if (response.isFlowing()) {
             activeNs = System.nanoTime();
             exchange.flush();
         }
@@ -411,7 +383,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
     public void onBroken(final String reason) {
         final long nowNs = System.nanoTime();
         if (isReused
-                && response == null
+                && response.status() == 0
                 && hasWholeBody
                 && RequestWriter.isSafe(HttpMethod.valueOf(request.method()))) {
             // The server may have closed the idle connection just as the request left.
@@ -419,7 +391,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
             connection = null;
             connect();
         } else {
-            fail(ProxyErrors.BAD_GATEWAY, "the server failed: " + reason);
+            response.fail(ProxyErrors.BAD_GATEWAY, "the server failed: " + reason);
             endAtServer(false, true, nowNs);
         }
     }
@@ -431,64 +403,31 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
         call.onServed(
                 sentNs,
                 nowNs,
-                hasLeft && ProxyErrors.LEFT.equals(record.reason) ? null : record.reason);
-        log(nowNs);
-    }
-
-    /** Responds with an error, or cuts the response off. The server may still have the request. */
-    private void fail(final int status, final String reason) {
-        record.reason = record.reason == null ? reason : record.reason;
-        if (!hasResponded) {
-            hasResponded = true;
-            hasLeft = true;
-            if (status != ProxyErrors.CLIENT_CLOSED && record.server != null) {
-                request.servedBy(0, 0, CallEnding.FAILED.known());
-            }
-            call.respond(ProxyErrors.responseOf(status));
-        } else if (!hasLeft && isBegun) {
-            hasLeft = true;
-            exchange.cutOff();
-        }
-    }
-
-    /** Counts and logs a passed response, once the caller has all that it will get. */
-    private void log(final long nowNs) {
-        if (response != null && early == null && !isLogged) {
-            isLogged = true;
-            ending.complete(
-                    record.reason == null || ProxyErrors.LEFT.equals(record.reason)
-                            ? CallEnding.RETURNED
-                            : CallEnding.FAILED);
-            record.totalNs = nowNs - exchange.beganNs();
-            if (isBegun) {
-                exchange.log(response, respondedNs - exchange.beganNs());
-            }
-        }
+                response.isClosed() && ProxyErrors.LEFT.equals(record.reason)
+                        ? null
+                        : record.reason);
+        response.log(nowNs);
     }
 
     @Override
     public void onCallerLeft() {
-        if (hasLeft) {
+        if (response.isClosed()) {
             return;
         }
         final long nowNs = System.nanoTime();
-        if (pool == null && !hasResponded && askedNs != 0) {
+        if (pool == null && !response.isDecided() && askedNs != 0) {
             proxy.borrowing.withdraw(this, nowNs);
             record.queuedNs += nowNs - askedNs;
         }
-        if (early != null) {
-            early.forEach(HttpContent::release);
-            early = null;
-        }
-        hasLeft = hasResponded;
-        if (pool != null || !hasResponded) {
-            fail(ProxyErrors.CLIENT_CLOSED, ProxyErrors.LEFT);
+        response.drop();
+        if (pool != null || !response.isDecided()) {
+            response.fail(ProxyErrors.CLIENT_CLOSED, ProxyErrors.LEFT);
         }
         abandon(nowNs);
     }
 
     private void abandon(final long nowNs) {
-        log(nowNs);
+        response.log(nowNs);
         if (connection != null && abandoned == null) {
             abandoned =
                     new AbandonedRequest(
@@ -525,7 +464,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
 
     private long limitNs() {
         final long timeoutNs = pool.pool.server.timeoutNs();
-        if (response == null) {
+        if (response.status() == 0) {
             return exchange.awaitsContinue() ? Math.min(CONTINUE_NS, timeoutNs) : timeoutNs;
         }
         final long idleNs = pool.pool.address.options().idleTimeout().toNanos();
@@ -542,27 +481,30 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
             }
             connection.close();
             connection = null;
-            fail(
+            response.fail(
                     ProxyErrors.BAD_GATEWAY,
                     isStopping ? "the front end has stopped" : ProxyErrors.LEASE);
             endUnknown(isStopping, nowNs);
-        } else if (response == null && exchange.awaitsContinue()) {
+        } else if (response.status() == 0 && exchange.awaitsContinue()) {
             activeNs = nowNs;
             exchange.sendContinue();
         } else {
-            final boolean isCallerSlow = response == null && !isSent && connection.isWritable();
-            fail(
+            final boolean isCallerSlow =
+                    response.status() == 0 && !isSent && connection.isWritable();
+            response.fail(
                     isCallerSlow ? ProxyErrors.REQUEST_TIMEOUT : ProxyErrors.GATEWAY_TIMEOUT,
                     isCallerSlow
                             ? "the caller sent no more of its body in time"
-                            : response == null ? ProxyErrors.NO_RESPONSE : ProxyErrors.SILENCE);
+                            : response.status() == 0
+                                    ? ProxyErrors.NO_RESPONSE
+                                    : ProxyErrors.SILENCE);
             abandon(nowNs);
         }
     }
 
     private void endUnknown(final boolean isStopping, final long nowNs) {
         call.onServed(sentNs, nowNs, record.reason);
-        log(nowNs);
+        response.log(nowNs);
         if (isStopping) {
             // Nothing shows that the server is done, so the slot stays taken until its loan
             // expires.
