@@ -45,7 +45,7 @@ final class BorrowWriter {
                     .wanted(
                             server.needed > 0
                                     ? Math.min(server.slots, server.held() + server.needed)
-                                    : borrower.wanted(server))
+                                    : borrower.reserve.wanted(server))
                     .isNeeded(bool(server.needed > 0))
                     .report(server.report);
         }

@@ -16,26 +16,30 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 /** The loans and the waiting requests of one function. {@link Borrowing}'s lock guards it. */
 final class Borrower {
-    private static final long NEVER = Long.MAX_VALUE;
+    static final long NEVER = Long.MAX_VALUE;
     private static final long PULSE_NS = 250_000_000L;
 
     /** While nobody else waits, the length of the queue concerns only its limit and operators. */
     private static final long QUEUE_REPORT_NS = 25_000_000L;
 
     /** How long a contended slot serves brief requests, and how long a surplus one stays idle. */
-    private static final long TURN_NS = 5_000_000L;
+    static final long TURN_NS = 5_000_000L;
+
+    /** The longest turn of a client with a backlog. */
+    private static final long LONGEST_TURN_NS = 100_000_000L;
 
     /** The pause between the messages for brief requests, and after one that was not taken. */
     private static final long PACE_NS = 500_000L;
 
     private static final long ROTATION_NS = 50_000_000L;
-    private static final long PEAK_NS = 1_000_000_000L;
+
     private static final long UNLENT_NS = 5_000_000_000L;
     private static final long RETRY_AFTER_NS = 100_000_000L;
 
     final String function;
     final long handle;
     final List<LentServer> servers = new ArrayList<>();
+    final SlotReserve reserve = new SlotReserve(this);
 
     /** The requests that take any server, the oldest first. */
     final Set<SlotRequest> waiting = new LinkedHashSet<>();
@@ -71,14 +75,9 @@ final class Borrower {
 
     private long leaseEndNs = Long.MIN_VALUE;
     private long sendAtNs = NEVER;
-    private long trimAtNs = NEVER;
-    private long peakEndNs = Long.MIN_VALUE;
+
     private long queueTimeoutNs;
 
-    /** The most requests at one server, in this period and in the previous one. */
-    private int peak;
-
-    private int previousPeak;
     private long uses;
 
     /** The granted tickets whose slots have not reached a request yet. */
@@ -170,11 +169,25 @@ final class Borrower {
         return server.idle() > 0
                 && server.slots > 0
                 && nowNs < leaseEndNs
-                && (server.fresh > 0 || mayKeep(server, nowNs));
+                && (server.fresh > 0 || mayKeep(server, nowNs) || hasBacklogFor(server, nowNs));
     }
 
-    private boolean mayKeep(final LentServer server, final long nowNs) {
-        return keeps || isBrief && nowNs < server.turnEndNs;
+    /**
+     * A slot is idle while it passes through the balancer, so a queue that has grown in a slow
+     * moment might never shrink. A turn therefore lasts for half as long as the oldest request has
+     * waited.
+     */
+    private boolean hasBacklogFor(final LentServer server, final long nowNs) {
+        return !waiting.isEmpty()
+                && nowNs
+                        < server.grantedNs
+                                + Math.min(
+                                        LONGEST_TURN_NS,
+                                        (nowNs - waiting.iterator().next().arrivedNs) / 2);
+    }
+
+    boolean mayKeep(final LentServer server, final long nowNs) {
+        return keeps || isBrief && nowNs < server.grantedNs + TURN_NS;
     }
 
     private void occupy(final LentServer server, final long nowNs) {
@@ -182,7 +195,7 @@ final class Borrower {
         server.fresh = Math.max(0, server.fresh - 1);
         server.lowestIdle = Math.min(server.lowestIdle, server.idle());
         server.usedAt = ++uses;
-        peak = Math.max(peak, server.busy);
+        reserve.onUse(server);
         change(server, nowNs);
     }
 
@@ -234,14 +247,14 @@ final class Borrower {
         server.fresh = 0;
         if (!mayKeep(server, nowNs) || server.slots == 0 || isOthersTurn(server, nowNs)) {
             giveBack(server, server.idle(), nowNs);
-        } else if (trimAtNs == NEVER && surplus(server) > 0) {
-            trimLater(nowNs);
+        } else {
+            reserve.watch(server, nowNs);
         }
     }
 
     /** Calls that follow each other closely would otherwise never leave a server with one slot. */
     private boolean isOthersTurn(final LentServer server, final long nowNs) {
-        return server.slots == 1 && servers.size() > 1 && nowNs - server.turnEndNs > ROTATION_NS;
+        return server.slots == 1 && servers.size() > 1 && nowNs > server.grantedNs + ROTATION_NS;
     }
 
     void returnSpent(final LentServer server, final long nowNs) {
@@ -277,7 +290,7 @@ final class Borrower {
         }
     }
 
-    private void giveBack(final LentServer server, final int slots, final long nowNs) {
+    void giveBack(final LentServer server, final int slots, final long nowNs) {
         if (slots > 0) {
             server.returned += slots;
             server.lowestIdle = Math.min(server.lowestIdle, server.idle());
@@ -289,48 +302,6 @@ final class Borrower {
     /** Returns the requests at a server, unless they end so soon that a sticky key should wait. */
     int lasting(final LentServer server) {
         return isBrief && !keeps ? 0 : server.busy;
-    }
-
-    /** Returns the slots to hold ahead of need. Others stay free, should this client die. */
-    int wanted(final LentServer server) {
-        final int most = Math.max(peak, previousPeak);
-        return keeps && most > 0 ? Math.min(server.slots / 2, 1 + most * 3 / 2) : 0;
-    }
-
-    private int surplus(final LentServer server) {
-        return Math.min(server.idle(), server.held() - wanted(server));
-    }
-
-    private void trimLater(final long nowNs) {
-        trimAtNs = nowNs + TURN_NS;
-        dueAt(trimAtNs);
-        servers.forEach(server -> server.lowestIdle = server.idle());
-    }
-
-    private void trim(final long nowNs) {
-        trimAtNs = NEVER;
-        boolean hasSurplus = false;
-        for (final LentServer server : servers) {
-            giveBack(
-                    server,
-                    mayKeep(server, nowNs)
-                            ? Math.min(server.lowestIdle, surplus(server))
-                            : server.idle(),
-                    nowNs);
-            hasSurplus |= surplus(server) > 0;
-        }
-        if (hasSurplus) {
-            trimLater(nowNs);
-        }
-    }
-
-    private void endPeakPeriod(final long nowNs) {
-        peakEndNs = nowNs + PEAK_NS;
-        previousPeak = peak;
-        peak = servers.stream().mapToInt(server -> server.busy).max().orElse(0);
-        if (trimAtNs == NEVER && servers.stream().anyMatch(server -> surplus(server) > 0)) {
-            trimLater(nowNs);
-        }
     }
 
     // ---- messages to the balancer
@@ -380,16 +351,11 @@ final class Borrower {
 
     int poll(final long nowNs, final LoanProtocol.Session session, final BorrowWriter writer) {
         dueNs = NEVER;
-        if (nowNs >= peakEndNs) {
-            endPeakPeriod(nowNs);
-        }
-        if (nowNs >= trimAtNs) {
-            trim(nowNs);
-        }
+        reserve.poll(nowNs);
         keyed.poll(nowNs);
         refuseLate(nowNs, session.obstacle());
         final int work = nowNs >= sendAtNs && send(nowNs, session, writer) ? 1 : 0;
-        dueNs = Math.min(dueNs > nowNs ? dueNs : NEVER, Math.min(sendAtNs, trimAtNs));
+        dueNs = Math.min(dueNs > nowNs ? dueNs : NEVER, Math.min(sendAtNs, reserve.dueNs()));
         keyed.waiting.forEach(request -> dueAt(request.retryAtNs));
         dueAt(waiting.isEmpty() ? NEVER : deadlineNs(waiting.iterator().next()));
         dueAt(nowNs < fenceNs ? fenceNs : NEVER);
@@ -435,7 +401,9 @@ final class Borrower {
         final long stamp = Math.max(nextStamp(), nowNs - originNs);
         listed.clear();
         for (final LentServer server : servers) {
-            if (isUnacknowledged(server) || server.needed > 0 || wanted(server) > server.held()) {
+            if (isUnacknowledged(server)
+                    || server.needed > 0
+                    || reserve.wanted(server) > server.held()) {
                 if (listed.size() < ServerLimits.PER_FUNCTION) {
                     listed.add(server);
                 } else {
@@ -452,9 +420,7 @@ final class Borrower {
         sentStamp = stamp;
         hasTickets = !waiting.isEmpty();
         askedStamp =
-                hasTickets || !keyed.waiting.isEmpty() || peak + previousPeak > 0
-                        ? stamp
-                        : askedStamp;
+                hasTickets || !keyed.waiting.isEmpty() || reserve.isInUse() ? stamp : askedStamp;
         listed.forEach(server -> server.report = ServerReport.NONE);
         sendAtNs = isActive() ? nowNs + PULSE_NS : NEVER;
         return true;
@@ -468,7 +434,7 @@ final class Borrower {
         boolean isActive =
                 !waiting.isEmpty()
                         || !keyed.waiting.isEmpty()
-                        || peak + previousPeak > 0
+                        || reserve.isInUse()
                         || askedStamp >= acknowledged
                         || lacksLoans() && sentStamp > 0;
         for (int i = 0; i < servers.size() && !isActive; i++) {
@@ -603,7 +569,7 @@ final class Borrower {
         if (message.granted() > server.granted) {
             server.fresh = (int) (message.granted() - server.granted);
             server.granted = message.granted();
-            server.turnEndNs = nowNs + TURN_NS;
+            server.grantedNs = nowNs;
             change(server, nowNs);
         }
         if (message.isGone() == BooleanType.TRUE) {

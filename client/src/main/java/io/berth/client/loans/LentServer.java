@@ -30,7 +30,7 @@ public final class LentServer {
     /** The fewest idle slots since surplus ones were last returned. */
     int lowestIdle;
 
-    long turnEndNs = Long.MIN_VALUE;
+    long grantedNs = Long.MIN_VALUE;
 
     /** Orders equally busy servers by their last request. */
     long usedAt;

@@ -1,6 +1,7 @@
 package io.berth.client.loans;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.LoanProtocol;
@@ -11,9 +12,12 @@ import io.berth.schemas.protocol.LoanDecoder;
 import io.berth.schemas.protocol.LoanEncoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
+import io.berth.schemas.protocol.ServerReport;
 import io.berth.wire.ServerLimits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
@@ -52,46 +56,82 @@ class BorrowingTest implements LoanProtocol.Session {
         assertEquals(List.of(SERVER_ID), listed);
     }
 
+    @Test
+    void shouldKeepAContendedSlotOnlyForRequestsThatHaveWaitedLong() {
+        assertEquals(
+                List.of(1, 3, 5, 5),
+                LongStream.of(10, 50, 200, 2_000)
+                        .mapToObj(ms -> new BorrowingTest().serveAfter(ms))
+                        .toList());
+    }
+
+    /**
+     * Returns how many requests of 20 ms a contended slot serves that is granted after this wait.
+     */
+    private int serveAfter(final long waitMs) {
+        final List<LentServer> served = new ArrayList<>();
+        for (int i = 0; i < 10; i++) {
+            borrowing.take("t/f", requestOf(10_000, served::add), 0);
+        }
+        borrowing.poll(0, this);
+        respond(
+                waitMs,
+                loan ->
+                        loan.serverId(SERVER_ID)
+                                .slots(1)
+                                .granted(1)
+                                .ticketsGranted(1)
+                                .tickets(9)
+                                .code("http://a:80 "));
+        for (int i = 0; i < served.size(); i++) {
+            borrowing.release(
+                    served.get(i), 20 * MS, true, ServerReport.NONE, (waitMs + 20L * (i + 1)) * MS);
+        }
+        return served.size();
+    }
+
     /** Lets a request wait for 50 ms. */
     private void waitFrom(final long ms) {
         borrowing.poll(ms * MS, this);
-        borrowing.take(
-                "t/f",
-                new SlotRequest(0, 50 * MS, true) {
-                    @Override
-                    protected void onSlot(final LentServer server) {
-                        throw new AssertionError("no slot is lent");
-                    }
-
-                    @Override
-                    protected void onRefusal(final EndReason reason, final Rejection details) {
-                        refusals.add(reason);
-                    }
-
-                    @Override
-                    protected void onNotLent() {
-                        throw new AssertionError("the function is lent");
-                    }
-                },
-                ms * MS);
+        borrowing.take("t/f", requestOf(50, server -> fail("no slot is lent")), ms * MS);
         borrowing.poll(ms * MS, this);
         if (ms > 0) {
             borrowing.poll((ms + 50) * MS, this);
         }
     }
 
+    private SlotRequest requestOf(final long waitMs, final Consumer<LentServer> onSlot) {
+        return new SlotRequest(0, waitMs * MS, true) {
+            @Override
+            protected void onSlot(final LentServer server) {
+                onSlot.accept(server);
+            }
+
+            @Override
+            protected void onRefusal(final EndReason reason, final Rejection details) {
+                refusals.add(reason);
+            }
+
+            @Override
+            protected void onNotLent() {
+                fail("the function is lent");
+            }
+        };
+    }
+
     private void respond(final long ms, final long serverId, final String code) {
+        respond(ms, loan -> loan.serverId(serverId).tickets(1).keeps(BooleanType.TRUE).code(code));
+    }
+
+    private void respond(final long ms, final Consumer<LoanEncoder> fields) {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(512);
-        new LoanEncoder()
-                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
-                .handle(1)
-                .borrowerId(1)
-                .stamp(stamp)
-                .leaseNs(2_500 * MS)
-                .serverId(serverId)
-                .tickets(1)
-                .keeps(BooleanType.TRUE)
-                .code(code);
+        fields.accept(
+                new LoanEncoder()
+                        .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                        .handle(1)
+                        .borrowerId(1)
+                        .stamp(stamp)
+                        .leaseNs(2_500 * MS));
         borrowing.onLoan(
                 ms * MS,
                 new LoanDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder()));
