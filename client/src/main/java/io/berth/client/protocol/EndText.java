@@ -197,10 +197,14 @@ public final class EndText {
     }
 
     private static String noServer(final String function, final Rejection rejection) {
-        return rejection.limitCurrent() == 0
-                ? "function " + function + " has no healthy server; see 'berth servers list'"
+        final long slots = rejection.limitCurrent();
+        if (slots == 0) {
+            return "function " + function + " has no healthy server; see 'berth servers list'";
+        }
+        return slots == 1
+                ? "the only slot of the healthy servers of function " + function + " was busy"
                 : "the "
-                        + rejection.limitCurrent()
+                        + slots
                         + " slots of the healthy servers of function "
                         + function
                         + " were busy";
