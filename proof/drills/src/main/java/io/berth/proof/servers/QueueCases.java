@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -51,7 +52,15 @@ final class QueueCases {
     }
 
     /** What one side has made of the requests. {@code timesMs} is sorted. */
-    private record Outcome(Side side, double[] timesMs, long failed, long metBusy) {
+    private record Outcome(Side side, double[] timesMs, long failed, String failure, long metBusy) {
+        Target failures(final String name) {
+            return new Target(
+                    name + ", failed requests: " + side.name,
+                    "0",
+                    failed == 0 ? "0" : failed + ", such as " + failure,
+                    failed == 0);
+        }
+
         double ms(final int percent) {
             return timesMs[timesMs.length * percent / 100];
         }
@@ -90,7 +99,7 @@ final class QueueCases {
         final CompletableFuture<Outcome> struck = begin(berth, LONG, Duration.ofSeconds(15));
         bench.pass(Duration.ofSeconds(5));
         bench.killLeader();
-        targets.add(none("a killed leader, failed requests", struck.join().failed));
+        targets.add(struck.join().failures("a killed leader"));
         targets.add(none("the whole run, requests that met a busy server", berth.metBusy()));
         return targets;
     }
@@ -131,6 +140,7 @@ final class QueueCases {
     private Outcome load(final Side side, final Work work, final Duration time) {
         final Random random = new Random(2);
         final long metBefore = side.metBusy();
+        side.proxies.forEach(proxy -> proxy.failure = null);
         final List<Reply> replies =
                 bench
                         .arrivals(random)
@@ -143,6 +153,11 @@ final class QueueCases {
                 side,
                 replies.stream().mapToDouble(Reply::tookMs).sorted().toArray(),
                 replies.stream().filter(reply -> reply.body() == null).count(),
+                side.proxies.stream()
+                        .map(proxy -> proxy.failure)
+                        .filter(Objects::nonNull)
+                        .findAny()
+                        .orElse(""),
                 side.metBusy() - metBefore);
     }
 
@@ -166,9 +181,9 @@ final class QueueCases {
                 none(busy + ours.side.name, ours.metBusy),
                 new Target(
                         busy + six.side.name, "-", six.metBusy + " of " + six.timesMs.length, true),
-                none(
-                        work.name() + ", failed requests on all sides",
-                        all.stream().mapToLong(Outcome::failed).sum()));
+                ours.failures(work.name()),
+                six.failures(work.name()),
+                all.get(2).failures(work.name()));
     }
 
     private static Target none(final String name, final long count) {

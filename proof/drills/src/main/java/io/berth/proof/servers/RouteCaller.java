@@ -20,6 +20,9 @@ final class RouteCaller implements AutoCloseable {
     private final int port;
     private final Deque<BlockingHttp> idle = new ConcurrentLinkedDeque<>();
 
+    /** Why the latest request that has failed did so, or null. */
+    volatile String failure;
+
     RouteCaller(final int port) {
         this.port = port;
     }
@@ -41,6 +44,9 @@ final class RouteCaller implements AutoCloseable {
             idle.push(http);
             return response;
         } catch (final IOException | NumberFormatException failed) {
+            // The message of a response has its status line, its headers and its body.
+            failure =
+                    String.valueOf(failed.getMessage()).replaceFirst("^(HTTP/1.1 \\d+).*  ", "$1 ");
             CloseHelper.quietClose(http);
             return null;
         }

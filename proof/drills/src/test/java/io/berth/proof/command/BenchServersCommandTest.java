@@ -29,8 +29,8 @@ class BenchServersCommandTest {
         assertReports(
                 "queue",
                 "the whole run, requests that met a busy server .* 0 +met",
-                "20 to 500 ms, failed requests .* met",
-                "a killed leader, failed requests .* met",
+                "20 to 500 ms, failed requests: Berth .* met",
+                "a killed leader, failed requests: Berth .* met",
                 "20 to 500 ms, p99: Berth to six HAProxy instances .* ms\\).*",
                 "2 to 50 ms, p99: Berth to a single HAProxy .* ms\\).*");
     }
