@@ -3,6 +3,8 @@ package io.berth.proof.servers;
 import io.berth.bench.Target;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.proof.servers.Arrivals.Reply;
+import io.berth.transport.EventLoops;
+import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -13,6 +15,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
@@ -32,6 +35,7 @@ final class QueueCases {
     private static final Work WARM_UP = new Work(4, 100, Double.NaN);
 
     private final ServersBench bench;
+    private final EventLoop loop = EventLoops.open(1, "berth-bench-servers").next();
     private final Executor callers = BackgroundThread.onDemandInParallel("berth-bench-caller");
 
     /** Requests whose durations are equally likely, and the bound of p99 against six instances. */
@@ -45,9 +49,9 @@ final class QueueCases {
         }
     }
 
-    private record Side(String name, List<SlotServer> servers, List<RouteCaller> proxies) {
+    private record Side(String name, List<SerialServer> servers, List<RouteCaller> proxies) {
         long metBusy() {
-            return servers.stream().mapToLong(SlotServer::metBusy).sum();
+            return servers.stream().mapToLong(server -> server.metBusy).sum();
         }
     }
 
@@ -68,6 +72,7 @@ final class QueueCases {
 
     QueueCases(final ServersBench bench) {
         this.bench = bench;
+        bench.own(() -> loop.parent().shutdownGracefully(0, 1, TimeUnit.SECONDS));
     }
 
     List<Target> run(final Duration time) throws IOException {
@@ -105,13 +110,13 @@ final class QueueCases {
     }
 
     private Side startBerth() throws IOException {
-        final List<SlotServer> servers = startServers();
+        final List<SerialServer> servers = startServers();
         final List<URI> frontEnds = bench.attach(portsOf(servers), 1, FRONT_ENDS);
         return new Side("Berth", servers, callersOf(frontEnds));
     }
 
     private Side startPeer(final String name, final int instances) throws IOException {
-        final List<SlotServer> servers = startServers();
+        final List<SerialServer> servers = startServers();
         final List<URI> proxies = new ArrayList<>();
         for (int i = 0; i < instances; i++) {
             proxies.add(bench.haproxy(portsOf(servers), 1));
@@ -119,12 +124,12 @@ final class QueueCases {
         return new Side(name, servers, callersOf(proxies));
     }
 
-    private List<SlotServer> startServers() {
-        return IntStream.range(0, SERVERS).mapToObj(i -> bench.own(new SlotServer(0))).toList();
+    private List<SerialServer> startServers() {
+        return IntStream.range(0, SERVERS).mapToObj(i -> new SerialServer(loop)).toList();
     }
 
-    private static List<Integer> portsOf(final List<SlotServer> servers) {
-        return servers.stream().map(SlotServer::port).toList();
+    private static List<Integer> portsOf(final List<SerialServer> servers) {
+        return servers.stream().map(server -> server.port).toList();
     }
 
     private static List<RouteCaller> callersOf(final List<URI> proxies) {

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import org.agrona.CloseHelper;
 
 /**
- * Sends requests for {@link SlotServer}s to one proxy on loopback. The JDK's client cannot set a
+ * Sends requests for {@link SerialServer}s to one proxy on loopback. The JDK's client cannot set a
  * route's host, and would take CPU time from the proxies. Thread-safe.
  */
 final class RouteCaller implements AutoCloseable {
@@ -44,9 +44,12 @@ final class RouteCaller implements AutoCloseable {
             idle.push(http);
             return response;
         } catch (final IOException | NumberFormatException failed) {
-            // The message of a response has its status line, its headers and its body.
+            // Of a response, keep only the status and the cause that Berth gives.
             failure =
-                    String.valueOf(failed.getMessage()).replaceFirst("^(HTTP/1.1 \\d+).*  ", "$1 ");
+                    String.valueOf(failed.getMessage())
+                            .replaceFirst(
+                                    "^HTTP/1.1 (\\d+)(?:.*Cause: ([\\w()]+))?.*", "status $1 $2")
+                            .strip();
             CloseHelper.quietClose(http);
             return null;
         }

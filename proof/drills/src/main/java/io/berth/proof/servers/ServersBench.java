@@ -40,7 +40,6 @@ public final class ServersBench extends BenchHarness {
     /** The host of the route to the attached servers. */
     static final String HOST = HostNames.of(FUNCTION, TENANT, HostNames.LOCAL_DOMAIN);
 
-    private static final String BOTH_COMPILERS = "-XX:TieredStopAtLevel=4";
     private static final int CALLERS = 64;
 
     private final FreePorts ports = new FreePorts();
@@ -68,8 +67,6 @@ public final class ServersBench extends BenchHarness {
                         .separate(part == Part.QUEUE)
                         .workers(part == Part.KEYS ? frontEnds : 1)
                         .workersHaveRoom();
-        // Enable the C2 compiler, as in production. HTTP costs far more without it.
-        context.workerJvmOption(BOTH_COMPILERS).frontEndJvmOption(BOTH_COMPILERS);
         start(context.frontEnds(frontEnds), ClusterStarter.WARM_UP);
         return switch (part) {
             case QUEUE -> new QueueCases(this).run(time);

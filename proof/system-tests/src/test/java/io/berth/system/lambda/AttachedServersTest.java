@@ -1,6 +1,6 @@
 package io.berth.system.lambda;
 
-import static io.berth.proof.servers.SlotServer.respond;
+import static io.berth.system.lambda.SlotServer.respond;
 import static io.berth.testing.Texts.assertFinds;
 import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -13,7 +13,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import io.berth.client.FunctionSettings;
 import io.berth.ops.local.Signal;
-import io.berth.proof.servers.SlotServer;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.system.Callers;
 import io.berth.system.TestCluster;

@@ -1,4 +1,4 @@
-package io.berth.proof.servers;
+package io.berth.system.lambda;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
  * body is its duration in milliseconds, and the response is the server's port. It records how many
  * requests it has had at once, including health checks.
  */
-public final class SlotServer implements AutoCloseable {
+final class SlotServer implements AutoCloseable {
     static {
         System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
     }
@@ -31,10 +31,9 @@ public final class SlotServer implements AutoCloseable {
     private final Semaphore slot = new Semaphore(1, true);
     private final AtomicInteger open = new AtomicInteger();
     private final AtomicInteger mostOpen = new AtomicInteger();
-    private final AtomicInteger metBusy = new AtomicInteger();
 
     /** {@code port} is 0 for a free one. */
-    public SlotServer(final int port) {
+    SlotServer(final int port) {
         try {
             server =
                     HttpServer.create(
@@ -48,7 +47,7 @@ public final class SlotServer implements AutoCloseable {
     }
 
     /** Serves the paths with this prefix in another way. */
-    public SlotServer route(final String prefix, final HttpHandler handler) {
+    SlotServer route(final String prefix, final HttpHandler handler) {
         server.createContext(prefix, handler);
         return this;
     }
@@ -56,7 +55,6 @@ public final class SlotServer implements AutoCloseable {
     private void work(final HttpExchange exchange) throws IOException {
         final int atOnce = open.incrementAndGet();
         mostOpen.accumulateAndGet(atOnce, Math::max);
-        metBusy.addAndGet(atOnce > 1 ? 1 : 0);
         final String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
         slot.acquireUninterruptibly();
         final long endNs =
@@ -70,7 +68,7 @@ public final class SlotServer implements AutoCloseable {
         respond(exchange, 200, Integer.toString(port()));
     }
 
-    public static void respond(final HttpExchange exchange, final int status, final String body)
+    static void respond(final HttpExchange exchange, final int status, final String body)
             throws IOException {
         final byte[] bytes = body.getBytes(UTF_8);
         try (exchange) {
@@ -79,27 +77,22 @@ public final class SlotServer implements AutoCloseable {
         }
     }
 
-    public int port() {
+    int port() {
         return server.getAddress().getPort();
     }
 
-    public String url() {
+    String url() {
         return "http://127.0.0.1:" + port();
     }
 
     /** Returns how many requests it has now. */
-    public int open() {
+    int open() {
         return open.get();
     }
 
     /** Returns the most requests that it has had at once. */
-    public int mostOpen() {
+    int mostOpen() {
         return mostOpen.get();
-    }
-
-    /** Returns how many requests have arrived while it had another. */
-    int metBusy() {
-        return metBusy.get();
     }
 
     @Override
