@@ -8,6 +8,7 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
 /**
@@ -17,8 +18,15 @@ import org.agrona.CloseHelper;
 final class RouteCaller implements AutoCloseable {
     private static final int LIMIT_MS = 60_000;
 
+    /**
+     * A proxy closes a connection that stays idle much longer, which would fail its next request.
+     */
+    private static final long KEPT_NS = TimeUnit.SECONDS.toNanos(20);
+
+    private record Kept(BlockingHttp http, long sinceNs) {}
+
     private final int port;
-    private final Deque<BlockingHttp> idle = new ConcurrentLinkedDeque<>();
+    private final Deque<Kept> idle = new ConcurrentLinkedDeque<>();
 
     /** Why the latest request that has failed did so, or null. */
     volatile String failure;
@@ -30,7 +38,7 @@ final class RouteCaller implements AutoCloseable {
     /** Sends a request that takes this long, and returns the response, or null if it has failed. */
     String call(final int ms) {
         final String body = Integer.toString(ms);
-        BlockingHttp http = idle.poll();
+        BlockingHttp http = takeIdle();
         try {
             http = http == null ? connect() : http;
             http.send(
@@ -41,7 +49,7 @@ final class RouteCaller implements AutoCloseable {
                             + "\r\n\r\n"
                             + body);
             final String response = http.receive();
-            idle.push(http);
+            idle.push(new Kept(http, System.nanoTime()));
             return response;
         } catch (final IOException | NumberFormatException failed) {
             // Of a response, keep only the status and the cause that Berth gives.
@@ -55,6 +63,16 @@ final class RouteCaller implements AutoCloseable {
         }
     }
 
+    private BlockingHttp takeIdle() {
+        for (Kept kept = idle.poll(); kept != null; kept = idle.poll()) {
+            if (System.nanoTime() - kept.sinceNs < KEPT_NS) {
+                return kept.http;
+            }
+            CloseHelper.quietClose(kept.http);
+        }
+        return null;
+    }
+
     private BlockingHttp connect() throws IOException {
         final Socket socket = new Socket(Proxy.NO_PROXY);
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
@@ -62,10 +80,9 @@ final class RouteCaller implements AutoCloseable {
         return new BlockingHttp(socket);
     }
 
-    /** Closes the idle connections, which a proxy would otherwise close between two turns. */
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(idle);
+        idle.forEach(kept -> CloseHelper.quietClose(kept.http));
         idle.clear();
     }
 }
