@@ -13,6 +13,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultLastHttpContent;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpDecoderConfig;
@@ -96,6 +98,9 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter
     /** A whole request that waits for the end of the loop's turn, or null. */
     private List<byte[]> unsent;
 
+    /** What is missing of a body whose length is known, if the connection is plain; else 0. */
+    private long bodyLeft;
+
     private long partNs;
     private boolean isHeadRequest;
     private boolean mayUpgrade;
@@ -150,6 +155,7 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter
         longestGapNs = 0;
         partNs = 0;
         isSent = false;
+        bodyLeft = 0;
         isHeadRequest = request.method().equals(HttpMethod.HEAD);
         mayUpgrade = request.headers().contains(HttpHeaderNames.UPGRADE);
         if (isPlain
@@ -223,6 +229,22 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter
         carrier.setReading(isReading);
     }
 
+    /** Returns whether so much of a body is missing that {@link #spliceTo} pays. */
+    public boolean maySplice() {
+        return bodyLeft > Splicer.PIPE_BYTES && !decoder.hasSurplus();
+    }
+
+    /**
+     * Moves what has arrived of the body straight to a plain socket, and returns its length. The
+     * listener gets the other parts as usual, including the last.
+     */
+    public int spliceTo(final Channel caller) {
+        final int moved = Splicer.move(channel, caller, bodyLeft - 1);
+        bodyLeft -= moved;
+        decoder.left = bodyLeft;
+        return moved;
+    }
+
     void listen(final Listener receiver) {
         listener = receiver;
     }
@@ -280,6 +302,7 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter
             final Listener receiver = listener;
             final boolean isLast = part instanceof LastHttpContent;
             lacksBody &= !content.content().isReadable();
+            bodyLeft = isLast ? 0 : Math.max(0, bodyLeft - content.content().readableBytes());
             if (isLast && lacksBody) {
                 breakOff("its response has a length, but no body");
                 return;
@@ -312,6 +335,12 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter
                             && code != HttpResponseStatus.NO_CONTENT.code()
                             && code != HttpResponseStatus.NOT_MODIFIED.code()
                             && HttpUtil.getContentLength(head, 0L) > 0;
+            bodyLeft =
+                    isPlain
+                                    && !decoder.isContentAlwaysEmpty(head)
+                                    && !HttpUtil.isTransferEncodingChunked(head)
+                            ? HttpUtil.getContentLength(head, 0L)
+                            : 0;
             // After an exception, some servers close the connection without announcing it.
             isReusable &=
                     HttpUtil.isKeepAlive(head)
@@ -420,6 +449,9 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter
     }
 
     private final class Decoder extends HttpResponseDecoder {
+        /** What is missing of a body of which Netty has not seen all parts; else 0. */
+        long left;
+
         Decoder() {
             super(
                     new HttpDecoderConfig()
@@ -430,6 +462,24 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter
                             // The response is re-encoded, so no caller sees these irregularities.
                             .setStrictLineParsing(false)
                             .setAllowDuplicateContentLengths(true));
+        }
+
+        @Override
+        protected void decode(
+                final ChannelHandlerContext context, final ByteBuf in, final List<Object> out)
+                throws Exception {
+            if (left == 0) {
+                super.decode(context, in, out);
+                return;
+            }
+            final ByteBuf part = in.readRetainedSlice((int) Math.min(left, in.readableBytes()));
+            left -= part.readableBytes();
+            if (left > 0) {
+                out.add(new DefaultHttpContent(part));
+            } else {
+                out.add(new DefaultLastHttpContent(part, EmptyHttpHeaders.INSTANCE));
+                reset();
+            }
         }
 
         /** Bytes after the end of a response would be taken for the beginning of the next. */

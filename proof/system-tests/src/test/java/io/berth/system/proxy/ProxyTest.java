@@ -197,6 +197,55 @@ class ProxyTest extends ProxyFixture {
     }
 
     @Test
+    void shouldKeepLargeResponsesApartWhileOtherCallersStallOrLeave() throws Exception {
+        final Wire.Server server =
+                attach(
+                        "--slots 16",
+                        caller -> {
+                            while (true) {
+                                final int seed = Integer.parseInt(caller.head().split("[ /]")[2]);
+                                write(
+                                        caller.send(
+                                                "HTTP/1.1 200 OK|Content-Length: "
+                                                        + 16 * MIB
+                                                        + "||"),
+                                        new Random(seed),
+                                        seed == 0 ? 15 : 16,
+                                        new AtomicLong());
+                                if (seed == 0) {
+                                    return;
+                                }
+                            }
+                        });
+        final List<Wire> callers = new ArrayList<>();
+        final List<Random> expected = new ArrayList<>();
+        for (int seed = 1; seed <= 4; seed++) {
+            callers.add(request("GET /" + seed, ""));
+            callers.get(seed - 1).head();
+            expected.add(new Random(seed));
+        }
+        final byte[] part = new byte[MIB];
+        for (int mebibyte = 0; mebibyte < 16; mebibyte++) {
+            if (mebibyte == 2) {
+                callers.remove(3).close();
+            }
+            for (int i = 0; i < callers.size(); i++) {
+                expected.get(i).nextBytes(part);
+                assertTrue(
+                        Arrays.equals(part, callers.get(i).in.readNBytes(MIB)),
+                        "caller " + i + ", MiB " + mebibyte);
+            }
+        }
+
+        final Wire cut =
+                callers.get(0).send("GET /0 HTTP/1.1|Host: " + site + ".default.localhost||");
+        assertStatus(200, cut.head());
+        assertEquals(15 * MIB, cut.in.readAllBytes().length);
+        assertEquals(15 * MIB, logged("/0").path("responseBytes").asInt());
+        assertEquals(4, server.connections.get());
+    }
+
+    @Test
     void shouldCloseAConnectionThatIsIdleAfterALargeResponse() throws Exception {
         attach(
                 "",

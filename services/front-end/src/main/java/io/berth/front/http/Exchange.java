@@ -5,6 +5,7 @@ import io.berth.invoker.Invocation;
 import io.berth.transport.EventLoops;
 import io.berth.upstream.Carrier;
 import io.berth.upstream.StreamCarrier;
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpContent;
@@ -475,6 +476,15 @@ public final class Exchange implements Invocation.CallerWatch {
 
     public void flush() {
         sender.flush();
+    }
+
+    /** Flushes and returns the socket if the body's bytes go there unchanged; else null. */
+    public Channel flushToSocket() {
+        if (!sender.passesBareBytes()) {
+            return null;
+        }
+        sender.flushAtOnce();
+        return connection.channel;
     }
 
     public boolean isWritable() {

@@ -109,7 +109,7 @@ final class ResponseSender {
             isChunked = true;
         }
         connection.isLast |= connection.traffic.isStopping;
-        if (connection.isLast && !isTunnel) {
+        if (connection.isLast && !isTunnel && !connection.isStream()) {
             headers.add(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
         }
         // SDKs use the Date of a 403 to correct the clock skew that invalidated their signature.
@@ -239,10 +239,14 @@ final class ResponseSender {
         }
     }
 
-    /** Sends all that has passed, because the connection is about to close. */
+    /** Sends all that has passed, without waiting for the end of the loop's turn. */
     void flushAtOnce() {
         gathered.queue();
         flush();
+    }
+
+    boolean passesBareBytes() {
+        return isPlain() && hasBody && !isChunked && !isTunnel;
     }
 
     private boolean isPlain() {

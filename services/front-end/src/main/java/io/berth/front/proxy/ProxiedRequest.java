@@ -15,6 +15,7 @@ import io.berth.upstream.ServerConnection;
 import io.berth.upstream.ServerDialer;
 import io.berth.wire.StickyKey;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultLastHttpContent;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
@@ -348,11 +349,20 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
             endAtServer(true, response.status() >= 500, System.nanoTime());
         }
         response.pass(part);
+        splice();
         if (isRelaying() && !exchange.isWritable()) {
             exchange.flush();
             if (isRelaying()) {
                 connection.setReading(exchange.isWritable());
             }
+        }
+    }
+
+    private void splice() {
+        final Channel caller =
+                isRelaying() && connection.maySplice() ? exchange.flushToSocket() : null;
+        if (caller != null && isRelaying()) {
+            record.responseBytes += connection.spliceTo(caller);
         }
     }
 
