@@ -88,10 +88,14 @@ final class Wire implements AutoCloseable {
     /** A server with a thread for each connection. It ignores connections without a request. */
     static final class Server implements AutoCloseable {
         final AtomicInteger connections = new AtomicInteger();
-        private final ServerSocket listener =
-                new ServerSocket(0, 4_096, InetAddress.getLoopbackAddress());
+        private final ServerSocket listener;
 
         Server(final Script script) throws IOException {
+            this("127.0.0.1", script);
+        }
+
+        Server(final String host, final Script script) throws IOException {
+            listener = new ServerSocket(0, 4_096, InetAddress.getByName(host));
             daemon(
                     () -> {
                         while (true) {
@@ -127,7 +131,7 @@ final class Wire implements AutoCloseable {
         }
 
         String address() {
-            return "127.0.0.1:" + listener.getLocalPort();
+            return listener.getInetAddress().getHostAddress() + ":" + listener.getLocalPort();
         }
 
         @Override
