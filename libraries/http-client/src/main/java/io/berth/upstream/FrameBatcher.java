@@ -2,36 +2,34 @@ package io.berth.upstream;
 
 import io.berth.transport.ShortWrites;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
-import java.util.function.BooleanSupplier;
+import java.nio.channels.ClosedChannelException;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * Copies small frames of HTTP/2 into one buffer, and reports them as written. A socket would queue
- * and track each of them, of which a response has about four.
+ * Copies small frames of HTTP/2 into one buffer. A socket would queue and track each of them, of
+ * which a response has about four.
  */
 final class FrameBatcher extends ChannelOutboundHandlerAdapter {
     /** The most that one record of TLS holds. */
     private static final int BATCH = 16 << 10;
 
-    private final BooleanSupplier closesGracefully;
-
     /** Null while nothing waits. */
     private ByteBuf batch;
 
-    FrameBatcher(final BooleanSupplier closesGracefully) {
-        this.closesGracefully = closesGracefully;
-    }
+    /**
+     * None may complete within its write: Netty's flow controller hangs if a listener writes on.
+     */
+    private List<ChannelPromise> promises;
 
     @Override
     public void write(
             final ChannelHandlerContext context, final Object frame, final ChannelPromise promise) {
         final ByteBuf bytes = (ByteBuf) frame;
-        // For a peer that does not read, the promises limit the streams and the control frames.
-        if (bytes.readableBytes() > ShortWrites.MAX_COPIED || !context.channel().isWritable()) {
+        if (bytes.readableBytes() > ShortWrites.MAX_COPIED) {
             queue(context);
             context.write(bytes, promise);
             return;
@@ -41,17 +39,29 @@ final class FrameBatcher extends ChannelOutboundHandlerAdapter {
         }
         if (batch == null) {
             batch = context.alloc().ioBuffer(ShortWrites.MAX_COPIED / 4);
+            promises = new ArrayList<>();
         }
         batch.writeBytes(bytes);
         bytes.release();
-        promise.trySuccess();
+        promises.add(promise);
     }
 
     private void queue(final ChannelHandlerContext context) {
         if (batch != null) {
             final ByteBuf full = batch;
+            final List<ChannelPromise> waiting = promises;
             batch = null;
-            context.write(full, context.voidPromise());
+            context.write(full).addListener(done -> complete(waiting, done.cause()));
+        }
+    }
+
+    private static void complete(final List<ChannelPromise> waiting, final Throwable failure) {
+        for (final ChannelPromise promise : waiting) {
+            if (failure == null) {
+                promise.trySuccess();
+            } else {
+                promise.tryFailure(failure);
+            }
         }
     }
 
@@ -62,21 +72,11 @@ final class FrameBatcher extends ChannelOutboundHandlerAdapter {
     }
 
     @Override
-    public void close(final ChannelHandlerContext context, final ChannelPromise promise) {
-        queue(context);
-        final ChannelFuture written = context.writeAndFlush(Unpooled.EMPTY_BUFFER);
-        if (closesGracefully.getAsBoolean()) {
-            written.addListener(done -> context.close(promise));
-        } else {
-            context.close(promise);
-        }
-    }
-
-    @Override
     public void handlerRemoved(final ChannelHandlerContext context) {
         if (batch != null) {
             batch.release();
             batch = null;
+            complete(promises, new ClosedChannelException());
         }
     }
 }

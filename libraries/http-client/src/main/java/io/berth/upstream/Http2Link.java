@@ -18,7 +18,6 @@ import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2EventAdapter;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
-import io.netty.handler.codec.http2.Http2RemoteFlowController;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.handler.codec.http2.UniformStreamByteDistributor;
@@ -81,7 +80,6 @@ public final class Http2Link extends Http2ConnectionHandler {
         final Events events = new Events();
         decoder.frameListener(events);
         connection().addListener(events);
-        encoder.flowController().listener(events);
     }
 
     /** Returns a link to a caller. Closing it waits for the open streams, without a limit. */
@@ -103,11 +101,7 @@ public final class Http2Link extends Http2ConnectionHandler {
         context = added;
         final boolean hasTls = context.pipeline().get(SslHandler.class) != null;
         scheme = (hasTls ? HttpScheme.HTTPS : HttpScheme.HTTP).name();
-        context.pipeline()
-                .addBefore(
-                        context.name(),
-                        null,
-                        new FrameBatcher(() -> gracefulShutdownTimeoutMillis() < 0));
+        context.pipeline().addBefore(context.name(), null, new FrameBatcher());
         super.handlerAdded(context);
     }
 
@@ -223,8 +217,7 @@ public final class Http2Link extends Http2ConnectionHandler {
         return carrier;
     }
 
-    private final class Events extends Http2EventAdapter
-            implements Http2RemoteFlowController.Listener {
+    private final class Events extends Http2EventAdapter {
         private boolean hasSettings;
 
         @Override
@@ -274,14 +267,6 @@ public final class Http2Link extends Http2ConnectionHandler {
             return carrier == null
                     ? data.readableBytes() + padding
                     : carrier.onData(data, padding, isEnd);
-        }
-
-        @Override
-        public void writabilityChanged(final Http2Stream stream) {
-            final StreamCarrier carrier = stream.getProperty(carrierKey);
-            if (carrier != null && carrier.isActive()) {
-                carrier.receiver.onWritabilityChanged();
-            }
         }
 
         @Override

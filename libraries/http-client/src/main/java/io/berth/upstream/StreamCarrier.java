@@ -44,6 +44,12 @@ public final class StreamCarrier implements Carrier {
         void onClosed();
     }
 
+    /** Above this many waiting bytes a stream is not writable, until half of them have left. */
+    private static final int MAX_QUEUED = 64 << 10;
+
+    /** What a waiting part costs beyond its bytes. */
+    private static final int PART_BYTES = 96;
+
     Receiver receiver;
 
     /** Null until a client has written the head of its request. */
@@ -60,6 +66,8 @@ public final class StreamCarrier implements Carrier {
     /** The bytes that have arrived during a pause, for which the peer gets no new credit yet. */
     private int unconsumed;
 
+    private int queued;
+    private boolean isFull;
     private volatile boolean isActive = true;
     private boolean isReading = true;
     private boolean hasHead;
@@ -147,9 +155,30 @@ public final class StreamCarrier implements Carrier {
 
     // ---- writing
 
+    /** Netty's flow controller would count the bytes of a stalled stream against all others. */
     @Override
     public boolean isWritable() {
-        return isActive && (stream == null || link.encoder().flowController().isWritable(stream));
+        return isActive && !isFull;
+    }
+
+    private ChannelFuture writeData(final ByteBuf data, final boolean isEnd) {
+        final int size = data.readableBytes() + PART_BYTES;
+        final ChannelFuture written = link.writeData(stream, data, isEnd);
+        if (!isEnd && !written.isDone()) {
+            countQueued(size);
+            written.addListener(done -> countQueued(-size));
+        }
+        return written;
+    }
+
+    private void countQueued(final int change) {
+        queued += change;
+        if (isFull != queued > (isFull ? MAX_QUEUED / 2 : MAX_QUEUED)) {
+            isFull = !isFull;
+            if (isActive) {
+                receiver.onWritabilityChanged();
+            }
+        }
     }
 
     @Override
@@ -179,7 +208,7 @@ public final class StreamCarrier implements Carrier {
             written = link.writeHeaders(this, headersOf(head), endsHere && !hasData);
         }
         if (hasData && isActive) {
-            written = link.writeData(stream, body, endsHere);
+            written = writeData(body, endsHere);
         } else {
             body.release();
         }

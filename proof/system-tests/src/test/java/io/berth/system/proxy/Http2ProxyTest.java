@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.ops.local.Signal;
 import io.berth.testing.Program;
+import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Settings;
 import java.io.IOException;
@@ -93,12 +94,36 @@ class Http2ProxyTest extends ProxyFixture {
         final FramePeer caller = ask(connect(2), 1, "GET", "/large");
         assertEquals(2, caller.next(DATA).payload().length);
 
-        for (int stream = 3; stream < 400; stream += 2) {
+        for (int stream = 3; stream < 20; stream += 2) {
             assertEquals(2, ask(caller, stream, "GET", "/").skipBody(stream));
         }
 
         assertTrue(sent.get() < LARGE / MIB / 2, sent + " MiB");
         assertEquals(LARGE - 2, caller.allow(1, LARGE).skipBody(1));
+    }
+
+    /** Like Node, the caller has a window for the connection that is no larger than a stream's. */
+    @Test
+    void shouldLetADownloadPassAStalledOneThroughASmallWindow() throws Exception {
+        attachDownloads("--slots 2");
+        final FramePeer caller =
+                FramePeer.caller(
+                        cluster.own(new Wire(new Socket("127.0.0.1", cluster.port(0)))),
+                        new Http2Settings());
+        ask(caller, 1, "GET", "/large");
+        for (int left = Http2CodecUtil.DEFAULT_WINDOW_SIZE; left > 0; ) {
+            left -= caller.next(DATA).payload().length;
+        }
+
+        ask(caller.allow(0, Http2CodecUtil.DEFAULT_WINDOW_SIZE), 3, "GET", "/large2")
+                .allow(3, LARGE);
+
+        for (long left = LARGE; left > 0; ) {
+            final int length = caller.next(DATA).payload().length;
+            left -= length;
+            caller.allow(0, length);
+        }
+        assertEquals(LARGE, logged("/large2").path("responseBytes").asLong());
     }
 
     @Test

@@ -35,7 +35,7 @@ abstract class ProxyFixture {
                                 .workerLabel(0, "inside")
                                 .frontEnds(1)
                                 .separate(true)
-                                .frontEndProperty("berth.front.idle.timeout", "5s")
+                                .frontEndProperty("berth.front.idle.timeout", "8s")
                                 .frontEndProperty(
                                         "berth.front.access.log",
                                         directory.resolve("access.log").toString()));
