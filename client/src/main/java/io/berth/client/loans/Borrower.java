@@ -385,9 +385,13 @@ final class Borrower {
             final SlotRequest request, final RejectReason reason, final RejectReason awaited) {
         request.borrower = null;
         final long retryAfterNs = awaited == RejectReason.NONE ? RETRY_AFTER_NS : 0;
+        // After a brief wait, the balancer may not have said yet that healthy servers are busy.
+        final long inUse =
+                awaited == RejectReason.NO_SERVER && limitCurrent == 0
+                        ? servers.stream().mapToLong(server -> server.slots).sum()
+                        : limitCurrent;
         final Rejection details =
-                new Rejection()
-                        .set(reason, awaited, retryAfterNs, functionId, limitCurrent, limitAllowed);
+                new Rejection().set(reason, awaited, retryAfterNs, functionId, inUse, limitAllowed);
         request.onRefusal(details.reason(), details);
     }
 

@@ -382,6 +382,22 @@ class ProxyTest extends ProxyFixture {
     }
 
     @Test
+    void shouldBlameTheLackOfAServerForAWaitThatOutlastsTheLastOne() throws Exception {
+        final Wire.Server server =
+                attach(
+                        "--queue-timeout 3s",
+                        caller -> {
+                            caller.head();
+                            caller.send("HTTP/1.1 200 OK|Connection: close||");
+                        });
+        assertStatus(200, request("GET /", "Connection: close|").rest());
+
+        server.close();
+
+        assertStatus(503, request("GET /", "").head());
+    }
+
+    @Test
     void shouldServePipelinedRequestsInOrderOnOneConnectionToTheServer() throws Exception {
         final Wire.Server server =
                 attach(
@@ -517,6 +533,7 @@ class ProxyTest extends ProxyFixture {
         cluster.strike(Signal.STOP, cluster.node(0));
         try {
             assertEquals("", stream.rest());
+            assertStatus(503, request("GET /", "").head());
         } finally {
             cluster.strike(Signal.CONT, cluster.node(0));
         }

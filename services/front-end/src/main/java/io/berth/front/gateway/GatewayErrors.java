@@ -2,6 +2,7 @@ package io.berth.front.gateway;
 
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Response;
+import io.berth.front.invoke.Outcomes;
 import java.util.Map;
 
 /** The errors of a site, in API Gateway's format. */
@@ -34,6 +35,10 @@ public final class GatewayErrors {
     public static Response responseTo(final LambdaError error) {
         if (error.type().equals(TYPE)) {
             return Response.json(error.status(), Map.of("message", error.getMessage()));
+        }
+        // Unlike Lambda's 500, this tells proxies and gRPC to try elsewhere.
+        if (Outcomes.isForLackOfLeader(error)) {
+            return responseTo(of(503, error.getMessage()));
         }
         // A route without its function is the site's fault, and a 404 would blame the caller.
         return error.status() == 404

@@ -8,7 +8,14 @@ import io.berth.invoker.Invocation;
 
 /** Maps call outcomes to Lambda's errors. Only calls that certainly did not run get 429 or 5xx. */
 public final class Outcomes {
+    private static final String NO_LEADER =
+            "The function has not run: the cluster has no leader or is unreachable.";
+
     private Outcomes() {}
+
+    public static boolean isForLackOfLeader(final LambdaError error) {
+        return NO_LEADER.equals(error.getMessage());
+    }
 
     /** Returns the API error for a result, or null if the function itself returned or failed. */
     public static LambdaError refusal(final FunctionName function, final InvocationResult result) {
@@ -63,9 +70,7 @@ public final class Outcomes {
                             "ResourceNotReadyException",
                             result.message()
                                     + ". If it is a new image function, check that its state is Active.");
-            case UNAVAILABLE ->
-                    LambdaError.service(
-                            "The function has not run: the cluster has no leader or is unreachable.");
+            case UNAVAILABLE -> LambdaError.service(NO_LEADER);
             default -> LambdaError.service(result.message());
         };
     }
