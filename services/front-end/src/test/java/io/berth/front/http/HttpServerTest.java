@@ -9,12 +9,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.testing.Eventually;
+import io.berth.testing.Program;
 import io.netty.handler.codec.DateFormatter;
 import java.io.IOException;
 import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
+import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -24,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -79,6 +84,28 @@ class HttpServerTest {
 
     private static Response text(final String text) {
         return Response.of(200, null, text.getBytes(UTF_8));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 4_097, (64 << 10) + 1, MIB})
+    void shouldEchoABodyOverHttp2(final int length, @TempDir final Path directory)
+            throws IOException {
+        Program.require("curl");
+        serve(Served.ROOMY);
+        final byte[] body = new byte[length];
+        new Random(length).nextBytes(body);
+        final Path sent = Files.write(directory.resolve("sent"), body);
+        final Path received = Files.createFile(directory.resolve("received"));
+
+        Program.of(
+                        "curl --silent --fail --noproxy * --http2-prior-knowledge --data-binary",
+                        "@" + sent,
+                        "--output",
+                        received,
+                        "http://127.0.0.1:" + served.port + "/echo")
+                .ok();
+
+        assertEquals(-1, Files.mismatch(sent, received));
     }
 
     @Test

@@ -24,7 +24,7 @@ public final class Served implements AutoCloseable {
     public final List<String> log = new CopyOnWriteArrayList<>();
     final HttpServer server;
     private final List<Peer> peers = new ArrayList<>();
-    private final int port;
+    final int port;
 
     /** Serves the routes without keys, and with limits that no test reaches. */
     public Served(final Routes routes) throws IOException {
