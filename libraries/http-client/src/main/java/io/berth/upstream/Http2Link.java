@@ -105,6 +105,19 @@ public final class Http2Link extends Http2ConnectionHandler {
         super.handlerAdded(context);
     }
 
+    /** Netty would close the connection silently, even for a fault of a stream's receiver. */
+    @Override
+    protected void onConnectionError(
+            final ChannelHandlerContext failed,
+            final boolean isOutbound,
+            final Throwable cause,
+            final Http2Exception ofProtocol) {
+        super.onConnectionError(failed, isOutbound, cause, ofProtocol);
+        if (ofProtocol == null) {
+            failed.fireExceptionCaught(cause);
+        }
+    }
+
     Channel socket() {
         return context.channel();
     }

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * An HTTP server on loopback that works on one request at a time, like a model server. A request's
  * body is its duration in milliseconds. It only sets timers, because threads of its own would wait
- * for the processors, and so lengthen the requests.
+ * for a CPU, and so lengthen the requests.
  */
 @ChannelHandler.Sharable
 final class SerialServer extends SimpleChannelInboundHandler<FullHttpRequest> {
