@@ -67,7 +67,7 @@ public final class ServerDialer {
     private long resolvedNs;
     private boolean isRefreshing;
 
-    private final List<SharedConnection> shared = new ArrayList<>();
+    private final List<MultiplexedConnection> shared = new ArrayList<>();
 
     /** The connection of HTTP/2 that is being opened, or null. */
     private Future<Channel> sharing;
@@ -160,8 +160,10 @@ public final class ServerDialer {
 
     private void onShared(final Future<Channel> dialed) {
         sharing = null;
-        final SharedConnection connection =
-                dialed.isSuccess() ? dialed.getNow().pipeline().get(SharedConnection.class) : null;
+        final MultiplexedConnection connection =
+                dialed.isSuccess()
+                        ? dialed.getNow().pipeline().get(MultiplexedConnection.class)
+                        : null;
         if (connection != null) {
             shared.add(connection);
         }
@@ -318,7 +320,7 @@ public final class ServerDialer {
                     channel.pipeline().addLast(handler);
                 }
                 if (usesHttp2) {
-                    new SharedConnection(address, channel).install();
+                    new MultiplexedConnection(address, channel).install();
                 } else {
                     ServerConnection.install(address, channel);
                 }
@@ -327,7 +329,7 @@ public final class ServerDialer {
     }
 
     private void awaitHandshake(final Channel channel, final Promise<Channel> opened) {
-        final SharedConnection http2 = channel.pipeline().get(SharedConnection.class);
+        final MultiplexedConnection http2 = channel.pipeline().get(MultiplexedConnection.class);
         final SslHandler handler = channel.pipeline().get(SslHandler.class);
         final Future<?> handshake =
                 http2 != null

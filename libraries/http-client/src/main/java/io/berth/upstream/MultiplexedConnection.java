@@ -10,7 +10,7 @@ import java.net.InetAddress;
 import javax.net.ssl.SSLException;
 
 /** A connection of HTTP/2 to a server, whose streams carry the requests. Runs on the event loop. */
-final class SharedConnection extends ChannelInboundHandlerAdapter implements Http2Link.Owner {
+final class MultiplexedConnection extends ChannelInboundHandlerAdapter implements Http2Link.Owner {
     /** A connection is replaced well before its stream IDs run out. */
     private static final int LAST_STREAM = 1 << 30;
 
@@ -24,7 +24,7 @@ final class SharedConnection extends ChannelInboundHandlerAdapter implements Htt
     private final Channel channel;
     private final Http2Link link;
 
-    SharedConnection(final InetAddress address, final Channel channel) {
+    MultiplexedConnection(final InetAddress address, final Channel channel) {
         this.address = address;
         this.channel = channel;
         ready = channel.eventLoop().newPromise();
