@@ -329,7 +329,7 @@ class AuthorizersTest implements HeaderAuthenticator {
 
         final Peer.Answer answer = front.ask("GET /a", "", TOKEN);
 
-        assertEquals(500, answer.status());
+        assertEquals(503, answer.status());
         assertTrue(answer.body().contains("no leader"), answer::body);
         assertEquals(List.of("auth"), called());
     }
