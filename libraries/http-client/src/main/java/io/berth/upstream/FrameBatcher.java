@@ -21,7 +21,8 @@ final class FrameBatcher extends ChannelOutboundHandlerAdapter {
     private ByteBuf batch;
 
     /**
-     * None may complete within its write: Netty's flow controller hangs if a listener writes on.
+     * They complete only after a flush, because a write from a listener would otherwise hang
+     * Netty's flow controller.
      */
     private List<ChannelPromise> promises;
 

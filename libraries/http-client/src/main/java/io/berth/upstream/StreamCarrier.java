@@ -255,7 +255,7 @@ public final class StreamCarrier implements Carrier {
         reset(Http2Error.CANCEL);
     }
 
-    /** Resets the stream after what its peer's window has room for, unless it is complete. */
+    /** Sends what the peer's window allows, and then resets the stream unless it is complete. */
     public void reset(final Http2Error error) {
         if (deactivate() && stream != null && !(hasEnd && ending != null && ending.isDone())) {
             link.reset(stream, error);

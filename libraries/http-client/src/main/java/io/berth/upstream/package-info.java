@@ -1,2 +1,2 @@
-/** The HTTP client with which workers and front ends reach attached servers (rule 72). */
+/** The HTTP client for attached servers (rule 72), and the HTTP/2 that callers also use. */
 package io.berth.upstream;
