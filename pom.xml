@@ -27,6 +27,7 @@
     <module>cluster-node</module>
     <module>libraries/function-api</module>
     <module>services/invoker</module>
+    <module>libraries/documents</module>
     <module>libraries/http-routes</module>
     <module>libraries/http-client</module>
     <module>services/catalog</module>
@@ -142,6 +143,7 @@
       <dependency><groupId>io.berth</groupId><artifactId>lambda-requests</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>lambda-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>event-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>documents</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>http-routes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>http-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>templates</artifactId><version>${project.version}</version></dependency>

@@ -20,6 +20,7 @@
     <dependency><groupId>io.berth</groupId><artifactId>front-end</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>registry</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>relay</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>documents</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>

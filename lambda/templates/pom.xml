@@ -13,8 +13,7 @@
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>event-client</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>http-routes</artifactId></dependency>
-    <!-- Templates: its parser gives tags, aliases and line numbers, and creates no objects. -->
-    <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>3.2</version></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>documents</artifactId></dependency>
     <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>${cron.version}</version></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>images</artifactId></dependency>
     <!-- Reads samconfig.toml, with its dotted keys and multi-line values. -->

@@ -1,12 +1,12 @@
 package io.berth.deploy;
 
 import io.berth.catalog.StoredSecret;
+import io.berth.document.Position;
 import io.berth.events.EventStoreException;
 import io.berth.events.Outcome;
 import io.berth.events.Page;
 import io.berth.functions.LambdaCatalog;
 import io.berth.templates.Omission;
-import io.berth.templates.Position;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package io.berth.deploy;
 
+import io.berth.document.DocumentException;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.events.EventStoreException;
-import io.berth.templates.TemplateException;
 import io.berth.text.PlainText;
 import java.io.IOException;
 import java.util.Optional;
@@ -17,7 +17,7 @@ public interface Step {
     static void run(final Step step) {
         try {
             step.run();
-        } catch (final UserError | TemplateException | IllegalArgumentException ex) {
+        } catch (final UserError | DocumentException | IllegalArgumentException ex) {
             throw new UserError(PlainText.printable(Errors.reason(ex)), ex);
         } catch (final IOException | Failure | EventStoreException ex) {
             throw new Failure(PlainText.printable(Errors.reason(ex)), ex);

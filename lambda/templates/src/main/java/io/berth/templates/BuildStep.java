@@ -1,5 +1,6 @@
 package io.berth.templates;
 
+import io.berth.document.Position;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

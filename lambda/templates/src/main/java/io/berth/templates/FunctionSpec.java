@@ -2,6 +2,7 @@ package io.berth.templates;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.berth.aws.Arn;
+import io.berth.document.Position;
 import io.berth.events.InvokeConfig;
 import io.berth.manifest.FunctionSetting;
 import io.berth.packaging.ImageConfig;

@@ -1,6 +1,7 @@
 package io.berth.templates;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.berth.document.Position;
 import io.berth.events.Mapping;
 import io.berth.events.Target;
 import java.util.List;

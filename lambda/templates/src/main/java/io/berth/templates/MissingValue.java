@@ -1,5 +1,7 @@
 package io.berth.templates;
 
+import io.berth.document.Position;
+
 /**
  * A value that the user must give, such as a parameter without a default or a reference to a
  * resource that is left out.

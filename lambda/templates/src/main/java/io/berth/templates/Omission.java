@@ -1,5 +1,7 @@
 package io.berth.templates;
 
+import io.berth.document.Position;
+
 /**
  * A resource, event or setting that is left out.
  *

@@ -1,5 +1,6 @@
 package io.berth.templates;
 
+import io.berth.document.Position;
 import io.berth.events.BrokerQueue;
 
 /**

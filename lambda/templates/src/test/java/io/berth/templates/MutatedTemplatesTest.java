@@ -2,9 +2,10 @@ package io.berth.templates;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.document.DocumentException;
+import io.berth.document.Documents;
+import io.berth.document.Node;
 import io.berth.templates.cloudformation.StackReader;
-import io.berth.templates.document.Documents;
-import io.berth.templates.document.Node;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Damages valid templates. The only fault that may result is a {@link TemplateException}. */
+/** Damages valid templates. The only fault that may result is a {@link DocumentException}. */
 class MutatedTemplatesTest {
     private static final int ROUNDS = Integer.getInteger("berth.templates.rounds", 600);
     private static final long SEED = Long.getLong("berth.templates.seed", 34);
@@ -72,7 +73,7 @@ class MutatedTemplatesTest {
         try {
             StackReader.read(template.get(), Plans.inputs("shop"), Map.of());
             return true;
-        } catch (final TemplateException ex) {
+        } catch (final DocumentException ex) {
             assertTrue(
                     ex.getMessage().matches("[^\n]+\\.(yaml|json)(:\\d+)?: [^\n]+"),
                     ex.getMessage());

@@ -2,8 +2,9 @@ package io.berth.templates;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.berth.document.DocumentException;
+import io.berth.document.Documents;
 import io.berth.templates.cloudformation.StackReader;
-import io.berth.templates.document.Documents;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class Plans {
     }
 
     static String error(final String template, final String... parameters) {
-        return assertThrows(TemplateException.class, () -> read(template, parameters)).getMessage();
+        return assertThrows(DocumentException.class, () -> read(template, parameters)).getMessage();
     }
 
     static List<String> routes(final Application plan) {

@@ -3,9 +3,11 @@ package io.berth.templates;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.document.DocumentException;
+import io.berth.document.Documents;
+import io.berth.document.Node;
+import io.berth.document.Position;
 import io.berth.routes.HttpRoute;
-import io.berth.templates.document.Documents;
-import io.berth.templates.document.Node;
 import io.berth.templates.project.Templates;
 import io.berth.testing.ReferenceData;
 import java.io.IOException;
@@ -34,7 +36,7 @@ class PublishedSamTemplatesTest {
                         .get("Resources")
                         .entries()
                         .forEach((id, resource) -> check(plan, id, resource, silent));
-            } catch (final TemplateException ex) {
+            } catch (final DocumentException ex) {
                 assertTrue(ex.getMessage().matches(".+\\.yaml:\\d+: .+"), ex.getMessage());
                 refusals.add(ex.getMessage());
             }

@@ -5,9 +5,9 @@ import static io.berth.templates.Plans.omitted;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.document.Documents;
 import io.berth.events.BrokerQueue;
 import io.berth.templates.cloudformation.StackReader;
-import io.berth.templates.document.Documents;
 import io.berth.templates.project.Templates;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.berth.templates;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.berth.document.Documents;
 import io.berth.routes.HostNames;
 import io.berth.templates.cloudformation.StackReader;
-import io.berth.templates.document.Documents;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.berth.fuzz;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.document.DocumentException;
 import io.berth.templates.Inputs;
-import io.berth.templates.TemplateException;
 import io.berth.templates.project.Templates;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,7 +64,7 @@ public final class TemplateTarget {
         ScratchFile.rewrite(FILE, input);
         try {
             Templates.read(FILE, INPUTS);
-        } catch (final TemplateException refusal) {
+        } catch (final DocumentException refusal) {
             Findings.check(refusal.getMessage().lines().count() == 1, "an error has several lines");
         }
     }

@@ -82,16 +82,17 @@ class LayersTest {
             code-store    BASE
             requests      BASE
             images        BASE code-store requests
+            documents     common
             http-routes   BASE
             http-client   BASE
             event-client  BASE client
             invoker       BASE client
-            templates     BASE code-store images event-client http-routes
-            builds        BASE code-store images templates
+            templates     BASE code-store images event-client http-routes documents
+            builds        BASE code-store images templates documents
             catalog       BASE client code-store http-routes
             functions     BASE client code-store images event-client catalog requests
             deployments   BASE client code-store event-client http-routes catalog templates
-            deployments   images functions requests
+            deployments   images functions requests documents
             authority     BASE
             cluster-node  BASE code-store authority
             registry      BASE client code-store http-routes catalog authority cluster-node
@@ -100,15 +101,15 @@ class LayersTest {
             runtimes      BASE client code-store event-client function-api isolation worker images requests
             front-end     BASE client code-store http-routes http-client catalog invoker
             api           BASE client code-store event-client http-routes catalog invoker
-            api           front-end templates deployments images functions requests
+            api           front-end templates deployments images functions requests documents
             event-store   BASE client code-store event-client catalog invoker authority cluster-node
             event-store   images functions registry requests
             relay         BASE client worker front-end
             test-cluster  BASE client code-store function-api cluster-node worker
             worker-library BASE client function-api worker
-            ops-scripts   BASE client code-store http-routes catalog authority cluster-node worker front-end registry relay
+            ops-scripts   BASE client code-store http-routes catalog authority cluster-node worker front-end registry relay documents
             commands      BASE client code-store event-client http-routes catalog templates images builds deployments
-            commands      api isolation functions runtimes cluster-node worker front-end event-store ops-scripts requests
+            commands      api isolation functions runtimes cluster-node worker front-end event-store ops-scripts requests documents
             history       worker
             benchmarks    PROOF
             simulation    PROOF worker history

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.berth.document.DocumentException;
 import io.berth.packaging.Archive;
 import io.berth.packaging.Utf8Paths;
 import io.berth.templates.Application;
@@ -12,7 +13,6 @@ import io.berth.templates.CodeSpec;
 import io.berth.templates.FunctionSpec;
 import io.berth.templates.Inputs;
 import io.berth.templates.LayerSpec;
-import io.berth.templates.TemplateException;
 import io.berth.templates.project.Templates;
 import java.io.IOException;
 import java.io.InputStream;
@@ -150,7 +150,7 @@ class RecordedProjectsTest {
         try {
             return Optional.of(Templates.read(directory.resolve("serverless.yml"), inputs))
                     .filter(read -> read.missing().isEmpty());
-        } catch (final TemplateException refused) {
+        } catch (final DocumentException refused) {
             return Optional.empty();
         }
     }

@@ -1,12 +1,12 @@
 package io.berth.templates.cloudformation;
 
 import io.berth.aws.Arn;
+import io.berth.document.Node;
+import io.berth.document.Position;
 import io.berth.routes.Authorizer;
 import io.berth.routes.HostNames;
 import io.berth.routes.PayloadFormat;
 import io.berth.routes.Site;
-import io.berth.templates.Position;
-import io.berth.templates.document.Node;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

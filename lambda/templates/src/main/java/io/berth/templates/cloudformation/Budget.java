@@ -1,6 +1,6 @@
 package io.berth.templates.cloudformation;
 
-import io.berth.templates.document.Node;
+import io.berth.document.Node;
 import java.util.function.Supplier;
 
 /** Bounds the work for one template, whatever its references multiply. */

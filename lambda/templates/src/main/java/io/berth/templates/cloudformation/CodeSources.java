@@ -1,8 +1,8 @@
 package io.berth.templates.cloudformation;
 
+import io.berth.document.Node;
 import io.berth.templates.BuildSettings;
 import io.berth.templates.CodeSpec;
-import io.berth.templates.document.Node;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

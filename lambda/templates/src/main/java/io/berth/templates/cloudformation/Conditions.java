@@ -1,8 +1,8 @@
 package io.berth.templates.cloudformation;
 
+import io.berth.document.Dialect;
+import io.berth.document.Node;
 import io.berth.templates.MissingValue;
-import io.berth.templates.document.Dialect;
-import io.berth.templates.document.Node;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

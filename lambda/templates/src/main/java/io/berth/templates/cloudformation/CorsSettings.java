@@ -1,7 +1,7 @@
 package io.berth.templates.cloudformation;
 
+import io.berth.document.Node;
 import io.berth.routes.Cors;
-import io.berth.templates.document.Node;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

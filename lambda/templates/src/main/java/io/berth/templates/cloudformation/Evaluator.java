@@ -2,11 +2,11 @@ package io.berth.templates.cloudformation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.document.Dialect;
+import io.berth.document.Node;
 import io.berth.manifest.SecretReference;
 import io.berth.templates.AwsSecrets;
 import io.berth.templates.MissingValue;
-import io.berth.templates.document.Dialect;
-import io.berth.templates.document.Node;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;

@@ -1,12 +1,12 @@
 package io.berth.templates.cloudformation;
 
 import io.berth.aws.Arn;
+import io.berth.document.Node;
 import io.berth.manifest.FunctionRuntime;
 import io.berth.manifest.FunctionSetting;
 import io.berth.templates.Addresses;
 import io.berth.templates.FunctionSpec;
 import io.berth.templates.MissingValue;
-import io.berth.templates.document.Node;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

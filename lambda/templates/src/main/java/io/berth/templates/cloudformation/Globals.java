@@ -1,6 +1,6 @@
 package io.berth.templates.cloudformation;
 
-import io.berth.templates.document.Node;
+import io.berth.document.Node;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.berth.templates.cloudformation;
 
+import io.berth.document.Node;
+import io.berth.document.Position;
 import io.berth.packaging.ImageConfig;
 import io.berth.templates.CodeSpec;
-import io.berth.templates.Position;
-import io.berth.templates.document.Node;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

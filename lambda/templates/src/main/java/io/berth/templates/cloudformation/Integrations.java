@@ -1,9 +1,9 @@
 package io.berth.templates.cloudformation;
 
+import io.berth.document.Node;
 import io.berth.routes.Cors;
 import io.berth.routes.KeySource;
 import io.berth.routes.PayloadFormat;
-import io.berth.templates.document.Node;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

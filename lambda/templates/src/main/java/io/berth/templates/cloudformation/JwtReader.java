@@ -1,9 +1,9 @@
 package io.berth.templates.cloudformation;
 
+import io.berth.document.DocumentException;
+import io.berth.document.Node;
 import io.berth.routes.Authorizer;
 import io.berth.routes.IdentitySource;
-import io.berth.templates.TemplateException;
-import io.berth.templates.document.Node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -148,7 +148,7 @@ final class JwtReader {
             return read == null
                     ? AuthReader.closed(entry, what + " without " + String.join(" and ", wanted))
                     : AuthReader.both(read, AuthReader.closedIfUnused(definition));
-        } catch (final IllegalArgumentException | TemplateException ex) {
+        } catch (final IllegalArgumentException | DocumentException ex) {
             return AuthReader.closed(entry, "this authorizer: " + ex.getMessage());
         }
     }
@@ -194,7 +194,7 @@ final class JwtReader {
         }
         try {
             return jwt.withScopes(texts(scopes));
-        } catch (final IllegalArgumentException | TemplateException ex) {
+        } catch (final IllegalArgumentException | DocumentException ex) {
             return new Authorizer.Closed("these scopes: " + ex.getMessage());
         }
     }

@@ -1,9 +1,9 @@
 package io.berth.templates.cloudformation;
 
+import io.berth.document.Node;
 import io.berth.routes.Authorizer;
 import io.berth.routes.Cors;
 import io.berth.routes.HttpRoute;
-import io.berth.templates.document.Node;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

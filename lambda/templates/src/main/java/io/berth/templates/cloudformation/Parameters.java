@@ -2,11 +2,11 @@ package io.berth.templates.cloudformation;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.berth.document.Dialect;
+import io.berth.document.Node;
 import io.berth.templates.AwsSecrets;
 import io.berth.templates.MissingValue;
 import io.berth.templates.Omission;
-import io.berth.templates.document.Dialect;
-import io.berth.templates.document.Node;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

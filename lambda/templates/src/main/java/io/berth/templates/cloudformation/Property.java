@@ -1,11 +1,11 @@
 package io.berth.templates.cloudformation;
 
+import io.berth.document.DocumentException;
+import io.berth.document.Node;
+import io.berth.document.Position;
 import io.berth.manifest.SecretReference;
 import io.berth.templates.MissingValue;
 import io.berth.templates.Omission;
-import io.berth.templates.Position;
-import io.berth.templates.TemplateException;
-import io.berth.templates.document.Node;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -401,7 +401,7 @@ final class Property {
                 .orElse(null);
     }
 
-    TemplateException error(final String cause) {
+    DocumentException error(final String cause) {
         return written.error(cause);
     }
 

@@ -3,6 +3,9 @@ package io.berth.templates.cloudformation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.aws.Arn;
+import io.berth.document.DocumentException;
+import io.berth.document.Documents;
+import io.berth.document.Node;
 import io.berth.events.BrokerQueue;
 import io.berth.events.BrokerQueue.Attribute;
 import io.berth.events.QueueArn;
@@ -10,9 +13,6 @@ import io.berth.storage.Sha256;
 import io.berth.templates.MissingValue;
 import io.berth.templates.QueueBroker;
 import io.berth.templates.QueueSpec;
-import io.berth.templates.TemplateException;
-import io.berth.templates.document.Documents;
-import io.berth.templates.document.Node;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -139,7 +139,7 @@ final class Queues {
                     throw queue.entry()
                             .error("another queue is also named " + spec.queue().id().name());
                 }
-            } catch (final TemplateException invalid) {
+            } catch (final DocumentException invalid) {
                 if (isRequired) {
                     throw invalid;
                 }
@@ -236,7 +236,7 @@ final class Queues {
             Documents.parse(Path.of("policy.json"), text.text())
                     .entries()
                     .forEach((key, value) -> entries.put(key, value.at(text.position())));
-        } catch (final TemplateException ex) {
+        } catch (final DocumentException ex) {
             throw text.mustBe("a map with deadLetterTargetArn and maxReceiveCount");
         }
         return Node.map(text.position(), entries);

@@ -3,9 +3,9 @@ package io.berth.templates.cloudformation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.aws.Arn;
+import io.berth.document.Node;
+import io.berth.document.Position;
 import io.berth.templates.MissingValue;
-import io.berth.templates.Position;
-import io.berth.templates.document.Node;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

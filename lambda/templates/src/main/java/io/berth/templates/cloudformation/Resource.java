@@ -1,9 +1,9 @@
 package io.berth.templates.cloudformation;
 
+import io.berth.document.Node;
 import io.berth.templates.MissingValue;
 import io.berth.templates.Omission;
 import io.berth.templates.document.Denials;
-import io.berth.templates.document.Node;
 import java.util.List;
 import java.util.Set;
 

@@ -1,8 +1,8 @@
 package io.berth.templates.cloudformation;
 
+import io.berth.document.DocumentException;
+import io.berth.document.Node;
 import io.berth.templates.Omission;
-import io.berth.templates.TemplateException;
-import io.berth.templates.document.Node;
 import java.util.List;
 import java.util.Set;
 
@@ -17,7 +17,7 @@ final class Rules {
                             final String subject = "Rules." + name;
                             try {
                                 check(stack.conditions(), subject, rule, omissions);
-                            } catch (final TemplateException unsupported) {
+                            } catch (final DocumentException unsupported) {
                                 omissions.add(
                                         Omission.stopping(
                                                 rule.position(),

@@ -3,13 +3,13 @@ package io.berth.templates.cloudformation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.aws.Arn;
+import io.berth.document.DocumentException;
+import io.berth.document.Node;
 import io.berth.events.Target;
 import io.berth.storage.Sha256;
 import io.berth.templates.Inputs;
 import io.berth.templates.MissingValue;
 import io.berth.templates.Omission;
-import io.berth.templates.TemplateException;
-import io.berth.templates.document.Node;
 import io.berth.templates.document.UnknownKeys;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -58,7 +58,7 @@ final class Stack {
         written.entries().forEach((id, resource) -> add(id, selected(resource)));
     }
 
-    static TemplateException macroError(final Node at, final String macro) {
+    static DocumentException macroError(final Node at, final String macro) {
         return at.error(
                 "Berth cannot run the macro %s: deploy the template that it produces"
                         .formatted(macro));

@@ -1,6 +1,8 @@
 package io.berth.templates.cloudformation;
 
 import io.berth.aws.Arn;
+import io.berth.document.DocumentException;
+import io.berth.document.Node;
 import io.berth.routes.Site;
 import io.berth.templates.Application;
 import io.berth.templates.CodeSpec;
@@ -10,8 +12,6 @@ import io.berth.templates.LayerSpec;
 import io.berth.templates.MissingValue;
 import io.berth.templates.Omission;
 import io.berth.templates.QueueSpec;
-import io.berth.templates.TemplateException;
-import io.berth.templates.document.Node;
 import io.berth.text.Spelling;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -231,7 +231,7 @@ public final class StackReader {
                                                             + ", which has no value",
                                                     false));
                                 }
-                            } catch (final TemplateException ex) {
+                            } catch (final DocumentException ex) {
                                 omissions.add(
                                         new Omission(
                                                 output.position(),

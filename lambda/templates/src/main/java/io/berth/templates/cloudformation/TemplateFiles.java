@@ -1,8 +1,8 @@
 package io.berth.templates.cloudformation;
 
+import io.berth.document.Documents;
+import io.berth.document.Node;
 import io.berth.templates.MissingValue;
-import io.berth.templates.document.Documents;
-import io.berth.templates.document.Node;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.berth.templates.cloudformation;
 
+import io.berth.document.Node;
 import io.berth.templates.MissingValue;
-import io.berth.templates.document.Node;
 import java.util.Set;
 
 /**

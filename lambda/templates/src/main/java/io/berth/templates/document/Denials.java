@@ -1,5 +1,6 @@
 package io.berth.templates.document;
 
+import io.berth.document.Node;
 import java.util.regex.Pattern;
 
 /** Finds the statements of IAM policies that deny access, which stop a deployment. */

@@ -1,5 +1,6 @@
 package io.berth.templates.document;
 
+import io.berth.document.Node;
 import io.berth.templates.BuildStep;
 import io.berth.templates.Omission;
 import java.nio.file.Files;

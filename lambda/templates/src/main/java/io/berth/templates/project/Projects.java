@@ -2,14 +2,14 @@ package io.berth.templates.project;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.berth.document.DocumentException;
+import io.berth.document.Documents;
+import io.berth.document.Node;
+import io.berth.document.Position;
 import io.berth.routes.HostNames;
 import io.berth.templates.BuildStep;
 import io.berth.templates.Omission;
-import io.berth.templates.Position;
 import io.berth.templates.SourceTimes;
-import io.berth.templates.TemplateException;
-import io.berth.templates.document.Documents;
-import io.berth.templates.document.Node;
 import io.berth.templates.document.StepSettings;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -47,7 +47,7 @@ final class Projects {
                 return built;
             }
             if (!isBuildable(source.get())) {
-                throw new TemplateException(
+                throw new DocumentException(
                         new Position(built, 0),
                         "this may be older than the sources, which Berth cannot build: run 'sam build', and name this file");
             }
@@ -73,7 +73,7 @@ final class Projects {
     private static JsonNode contentOf(final Path template) {
         try {
             return Documents.parse(template, Documents.text(template)).toJson();
-        } catch (final TemplateException reportedWhenItIsRead) {
+        } catch (final DocumentException reportedWhenItIsRead) {
             return MissingNode.getInstance();
         }
     }
@@ -156,7 +156,7 @@ final class Projects {
                         .sorted()
                         .toList();
         if (rebuilds && !names.isEmpty() && Files.exists(project.resolve("cdk.json"))) {
-            throw new TemplateException(
+            throw new DocumentException(
                     new Position(directory, 0),
                     "this may be older than the sources, which Berth cannot build: run 'cdk synth', and name "
                             + directory.resolve(
@@ -165,7 +165,7 @@ final class Projects {
         if (names.size() == 1) {
             return directory.resolve(names.get(0));
         }
-        throw new TemplateException(
+        throw new DocumentException(
                 new Position(directory, 0),
                 names.isEmpty()
                         ? "there is no template.yaml, serverless.yml or cdk.out/*.template.json here: name the template's file"

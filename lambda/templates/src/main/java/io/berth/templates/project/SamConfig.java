@@ -5,10 +5,10 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
+import io.berth.document.DocumentException;
+import io.berth.document.Documents;
+import io.berth.document.Position;
 import io.berth.errors.UserError;
-import io.berth.templates.Position;
-import io.berth.templates.TemplateException;
-import io.berth.templates.document.Documents;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -43,7 +43,7 @@ record SamConfig(Path file, JsonNode content) {
             return new TomlMapper().readTree(Documents.text(file));
         } catch (final JacksonException malformed) {
             final JsonLocation place = malformed.getLocation();
-            throw new TemplateException(
+            throw new DocumentException(
                     new Position(file, place == null ? 0 : place.getLineNr()),
                     "this is not valid TOML, so settings such as the parameters are unknown: correct it");
         }
@@ -74,7 +74,7 @@ record SamConfig(Path file, JsonNode content) {
             try {
                 values.putAll(ParameterOverrides.parse(item.asText("")));
             } catch (final UserError malformed) {
-                throw new TemplateException(
+                throw new DocumentException(
                         positionOfOverrides(), OVERRIDES + ": " + malformed.getMessage());
             }
         }

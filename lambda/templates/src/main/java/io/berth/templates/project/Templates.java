@@ -1,15 +1,15 @@
 package io.berth.templates.project;
 
+import io.berth.document.Dialect;
+import io.berth.document.DocumentException;
+import io.berth.document.Documents;
+import io.berth.document.Node;
+import io.berth.document.Position;
 import io.berth.templates.Application;
 import io.berth.templates.BuildStep;
 import io.berth.templates.Inputs;
 import io.berth.templates.Omission;
-import io.berth.templates.Position;
-import io.berth.templates.TemplateException;
 import io.berth.templates.cloudformation.StackReader;
-import io.berth.templates.document.Dialect;
-import io.berth.templates.document.Documents;
-import io.berth.templates.document.Node;
 import io.berth.templates.serverless.ServerlessReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,12 +58,12 @@ public final class Templates {
                 : Optional.of(Projects.nameOf(template, null));
     }
 
-    /** Reads a template, or throws {@link TemplateException}. It needs no code and no cluster. */
+    /** Reads a template, or throws {@link DocumentException}. It needs no code and no cluster. */
     public static Application read(final Path template, final Inputs inputs) {
         final String text = Documents.text(template);
         final Node root = Documents.parse(template, text);
         if (root.isAbsent()) {
-            throw new TemplateException(
+            throw new DocumentException(
                     new Position(template, 0),
                     "the file is empty: add the service or the template's Resources, and save it");
         }

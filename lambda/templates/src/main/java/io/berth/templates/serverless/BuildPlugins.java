@@ -1,10 +1,10 @@
 package io.berth.templates.serverless;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.berth.document.Node;
 import io.berth.templates.BuildSettings;
 import io.berth.templates.BuildStep;
 import io.berth.templates.EsbuildFlags;
-import io.berth.templates.document.Node;
 import io.berth.templates.document.StepSettings;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.berth.templates.serverless;
 
-import io.berth.templates.Position;
-import io.berth.templates.document.Documents;
-import io.berth.templates.document.Node;
+import io.berth.document.Documents;
+import io.berth.document.Node;
+import io.berth.document.Position;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.berth.templates.serverless;
 
-import io.berth.templates.document.Dialect;
-import io.berth.templates.document.Node;
+import io.berth.document.Dialect;
+import io.berth.document.Node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;

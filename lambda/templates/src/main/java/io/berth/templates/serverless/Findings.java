@@ -1,10 +1,10 @@
 package io.berth.templates.serverless;
 
+import io.berth.document.Node;
+import io.berth.document.Position;
 import io.berth.templates.MissingValue;
 import io.berth.templates.Omission;
-import io.berth.templates.Position;
 import io.berth.templates.cloudformation.StackReader;
-import io.berth.templates.document.Node;
 import io.berth.templates.document.UnknownKeys;
 import java.util.HashMap;
 import java.util.HashSet;

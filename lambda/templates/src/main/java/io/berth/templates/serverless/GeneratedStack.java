@@ -1,9 +1,9 @@
 package io.berth.templates.serverless;
 
+import io.berth.document.Node;
+import io.berth.document.Position;
 import io.berth.templates.Omission;
-import io.berth.templates.Position;
 import io.berth.templates.cloudformation.StackReader;
-import io.berth.templates.document.Node;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

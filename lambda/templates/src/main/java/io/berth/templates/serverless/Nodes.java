@@ -1,7 +1,7 @@
 package io.berth.templates.serverless;
 
-import io.berth.templates.Position;
-import io.berth.templates.document.Node;
+import io.berth.document.Node;
+import io.berth.document.Position;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

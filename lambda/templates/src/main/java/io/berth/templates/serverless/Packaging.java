@@ -1,10 +1,10 @@
 package io.berth.templates.serverless;
 
+import io.berth.document.Node;
+import io.berth.document.Position;
 import io.berth.templates.BuildSettings;
 import io.berth.templates.CodeSpec;
-import io.berth.templates.Position;
 import io.berth.templates.SourceTimes;
-import io.berth.templates.document.Node;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.berth.templates.serverless;
 
-import io.berth.templates.document.Node;
+import io.berth.document.Node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.berth.templates.serverless;
 
+import io.berth.document.Node;
 import io.berth.templates.BuildSettings;
-import io.berth.templates.document.Node;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.berth.templates.serverless;
 
+import io.berth.document.Node;
+import io.berth.document.Position;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.PayloadFormat;
-import io.berth.templates.Position;
-import io.berth.templates.document.Node;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

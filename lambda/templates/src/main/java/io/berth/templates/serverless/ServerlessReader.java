@@ -1,6 +1,7 @@
 package io.berth.templates.serverless;
 
 import io.berth.aws.Arn;
+import io.berth.document.Node;
 import io.berth.routes.Authorizer;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.Site;
@@ -10,7 +11,6 @@ import io.berth.templates.CodeSpec;
 import io.berth.templates.Inputs;
 import io.berth.templates.Omission;
 import io.berth.templates.cloudformation.StackReader;
-import io.berth.templates.document.Node;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.berth.templates.serverless;
 
-import io.berth.templates.document.Node;
+import io.berth.document.Node;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;

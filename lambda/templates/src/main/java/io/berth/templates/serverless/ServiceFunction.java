@@ -1,8 +1,8 @@
 package io.berth.templates.serverless;
 
+import io.berth.document.Node;
+import io.berth.document.Position;
 import io.berth.routes.UrlPermission;
-import io.berth.templates.Position;
-import io.berth.templates.document.Node;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

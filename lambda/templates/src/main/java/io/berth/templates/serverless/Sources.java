@@ -1,14 +1,14 @@
 package io.berth.templates.serverless;
 
 import io.berth.aws.Arn;
+import io.berth.document.Dialect;
+import io.berth.document.Documents;
+import io.berth.document.Node;
+import io.berth.document.Position;
 import io.berth.manifest.SecretReference;
 import io.berth.templates.AwsSecrets;
 import io.berth.templates.Inputs;
 import io.berth.templates.MissingValue;
-import io.berth.templates.Position;
-import io.berth.templates.document.Dialect;
-import io.berth.templates.document.Documents;
-import io.berth.templates.document.Node;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

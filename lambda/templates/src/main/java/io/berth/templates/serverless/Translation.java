@@ -1,7 +1,7 @@
 package io.berth.templates.serverless;
 
+import io.berth.document.Node;
 import io.berth.templates.CodeSpec;
-import io.berth.templates.document.Node;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

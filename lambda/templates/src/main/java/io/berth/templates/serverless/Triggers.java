@@ -1,9 +1,9 @@
 package io.berth.templates.serverless;
 
-import io.berth.templates.Position;
-import io.berth.templates.TemplateException;
-import io.berth.templates.document.Documents;
-import io.berth.templates.document.Node;
+import io.berth.document.DocumentException;
+import io.berth.document.Documents;
+import io.berth.document.Node;
+import io.berth.document.Position;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -85,7 +85,7 @@ final class Triggers {
     private static Node parsed(final Node body) {
         try {
             return Documents.parse(Path.of("body.json"), body.text());
-        } catch (final TemplateException ex) {
+        } catch (final DocumentException ex) {
             throw body.mustBe("JSON text");
         }
     }

@@ -1,7 +1,7 @@
 package io.berth.templates.serverless;
 
+import io.berth.document.Node;
 import io.berth.templates.MissingValue;
-import io.berth.templates.document.Node;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.document.DocumentException;
 import io.berth.templates.Application;
 import io.berth.templates.CodeSpec;
 import io.berth.templates.Inputs;
 import io.berth.templates.Plans;
-import io.berth.templates.TemplateException;
 import io.berth.testing.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,7 +80,7 @@ class ProjectsTest {
         write("template.yml", Plans.FUNCTION + "    Metadata: {BuildMethod: rust-cargolambda}", 10);
         write(BUILT, Plans.FUNCTION, 20);
         assertEquals(built, Templates.find(template.getParent()));
-        assertThrows(TemplateException.class, () -> Templates.find(template.getParent(), true));
+        assertThrows(DocumentException.class, () -> Templates.find(template.getParent(), true));
     }
 
     @Test
@@ -92,7 +92,7 @@ class ProjectsTest {
 
         write("src/main.rs", "", 30);
         assertTrue(
-                assertThrows(TemplateException.class, this::read)
+                assertThrows(DocumentException.class, this::read)
                         .getMessage()
                         .contains("run 'sam build', and name this file"));
         assertEquals(built, Templates.find(built));
@@ -193,7 +193,7 @@ class ProjectsTest {
     void shouldFindTheOnlyStackOfTheCdk() throws IOException {
         write("cdk.out/manifest.json", "{}", 10);
         assertTrue(
-                assertThrows(TemplateException.class, this::read)
+                assertThrows(DocumentException.class, this::read)
                         .getMessage()
                         .contains("there is no template.yaml"));
 
@@ -202,14 +202,14 @@ class ProjectsTest {
 
         final Path project = write("cdk.json", "{}", 10).getParent();
         assertTrue(
-                assertThrows(TemplateException.class, () -> Templates.find(project, true))
+                assertThrows(DocumentException.class, () -> Templates.find(project, true))
                         .getMessage()
                         .endsWith("run 'cdk synth', and name " + first));
         assertEquals(first, Templates.find(first.getParent(), true));
 
         write("cdk.out/B.template.json", "{}", 10);
         assertTrue(
-                assertThrows(TemplateException.class, this::read)
+                assertThrows(DocumentException.class, this::read)
                         .getMessage()
                         .endsWith("name one of A.template.json, B.template.json"));
     }
@@ -259,7 +259,7 @@ class ProjectsTest {
         write("template.yaml", Plans.FUNCTION, 10);
         write("samconfig.toml", "[default.deploy.parameters]\nregion =\u00a0'eu-west-1'", 10);
         assertHas(
-                assertThrows(TemplateException.class, this::read).getMessage(),
+                assertThrows(DocumentException.class, this::read).getMessage(),
                 "samconfig.toml:2: this is not valid TOML");
 
         write(
@@ -267,7 +267,7 @@ class ProjectsTest {
                 "[default.deploy.parameters]\nparameter_overrides = 'file://values.yaml'",
                 10);
         assertHas(
-                assertThrows(TemplateException.class, this::read).getMessage(),
+                assertThrows(DocumentException.class, this::read).getMessage(),
                 "samconfig.toml:2: parameter_overrides: a parameter must have the form NAME=VALUE");
     }
 
@@ -279,7 +279,7 @@ class ProjectsTest {
                         .formatted("s".repeat(60)),
                 10);
 
-        final String message = assertThrows(TemplateException.class, this::read).getMessage();
+        final String message = assertThrows(DocumentException.class, this::read).getMessage();
         assertTrue(message.endsWith("give the function a shorter 'name'"), message);
     }
 }

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.document.DocumentException;
 import io.berth.templates.Application;
 import io.berth.templates.BuildSettings;
 import io.berth.templates.CodeSpec;
-import io.berth.templates.TemplateException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -139,7 +139,7 @@ class PluginSettingsTest {
         assertEquals(zip, codeOf(project.read("", service), 0).path());
 
         project.rebuilds = true;
-        assertThrows(TemplateException.class, () -> project.read("", service));
+        assertThrows(DocumentException.class, () -> project.read("", service));
         assertFalse(
                 project.read("", "plugins: [serverless-webpack]\nfunctions: {f: {handler: f.h}}")
                         .isComplete());
@@ -147,7 +147,7 @@ class PluginSettingsTest {
         project.rebuilds = false;
         assertTrue(zip.toFile().setLastModified(0));
         assertTrue(
-                assertThrows(TemplateException.class, () -> project.read("", service))
+                assertThrows(DocumentException.class, () -> project.read("", service))
                         .getMessage()
                         .contains("cannot run serverless-rust: run 'serverless package'"));
     }

@@ -2,12 +2,12 @@ package io.berth.templates.serverless;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.berth.document.DocumentException;
 import io.berth.routes.HttpRoute;
 import io.berth.templates.Application;
 import io.berth.templates.Inputs;
 import io.berth.templates.MissingValue;
 import io.berth.templates.QueueBroker;
-import io.berth.templates.TemplateException;
 import io.berth.templates.project.Templates;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -66,7 +66,7 @@ final class Project {
 
     /** Returns the message with which a service is refused, without the directory. */
     String refusal(final String provider, final String rest) {
-        return assertThrows(TemplateException.class, () -> read(provider, rest))
+        return assertThrows(DocumentException.class, () -> read(provider, rest))
                 .getMessage()
                 .replace(directory + "/", "");
     }

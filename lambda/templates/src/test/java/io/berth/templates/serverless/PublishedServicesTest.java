@@ -3,11 +3,11 @@ package io.berth.templates.serverless;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.berth.document.Documents;
+import io.berth.document.Node;
+import io.berth.document.Position;
 import io.berth.templates.Application;
 import io.berth.templates.Plans;
-import io.berth.templates.Position;
-import io.berth.templates.document.Documents;
-import io.berth.templates.document.Node;
 import io.berth.templates.project.Templates;
 import io.berth.testing.ReferenceData;
 import java.io.IOException;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.templates.Position;
-import io.berth.templates.TemplateException;
-import io.berth.templates.document.Dialect;
-import io.berth.templates.document.Node;
+import io.berth.document.Dialect;
+import io.berth.document.DocumentException;
+import io.berth.document.Node;
+import io.berth.document.Position;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -148,7 +148,7 @@ class RandomServicesTest {
         try {
             reading.run();
             return true;
-        } catch (final TemplateException ex) {
+        } catch (final DocumentException ex) {
             assertTrue(ex.getMessage().matches("/.+: .+"), "seed " + SEED + ": " + ex.getMessage());
             return false;
         } catch (final RuntimeException ex) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.document.DocumentException;
 import io.berth.events.Broker;
 import io.berth.events.InvokeConfig;
 import io.berth.events.Mapping;
@@ -17,7 +18,6 @@ import io.berth.templates.CodeSpec;
 import io.berth.templates.FunctionSpec;
 import io.berth.templates.LayerSpec;
 import io.berth.templates.Plans;
-import io.berth.templates.TemplateException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -404,7 +404,7 @@ class ServerlessReaderTest {
                 project.refusal("", "functions:\n  f: {timeout: 1}"));
         assertTrue(
                 assertThrows(
-                                TemplateException.class,
+                                DocumentException.class,
                                 () -> project.readWhole("service: a\nprovider: {name: azure}"))
                         .getMessage()
                         .endsWith(":2: Berth reads only services for the provider aws"));
@@ -472,7 +472,7 @@ class ServerlessReaderTest {
             try {
                 project.readWhole(text.toString());
                 plans++;
-            } catch (final TemplateException ex) {
+            } catch (final DocumentException ex) {
                 assertEquals(1, ex.getMessage().lines().count(), ex::getMessage);
             } catch (final RuntimeException ex) {
                 throw new AssertionError("seed " + seed + ":\n" + text, ex);

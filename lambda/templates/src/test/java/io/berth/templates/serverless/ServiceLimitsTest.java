@@ -3,8 +3,8 @@ package io.berth.templates.serverless;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.berth.document.DocumentException;
 import io.berth.templates.Omission;
-import io.berth.templates.TemplateException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -24,7 +24,7 @@ class ServiceLimitsTest {
         assertEquals(
                 directory.resolve("serverless.yml")
                         + ": the file is empty: add the service or the template's Resources, and save it",
-                assertThrows(TemplateException.class, () -> new Project(directory).readWhole(text))
+                assertThrows(DocumentException.class, () -> new Project(directory).readWhole(text))
                         .getMessage());
     }
 

@@ -1,7 +1,5 @@
-package io.berth.templates.document;
+package io.berth.document;
 
-import io.berth.templates.Position;
-import io.berth.templates.TemplateException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -62,25 +60,25 @@ final class YamlTree {
             throw invalid(file, text, ex);
         } catch (final ReaderException ex) {
             final String before = text.substring(0, Math.max(text.indexOf(ex.getCodePoint()), 0));
-            throw new TemplateException(
+            throw new DocumentException(
                     new Position(file, 1 + (int) before.chars().filter(c -> c == '\n').count()),
                     "YAML does not allow the character U+%04X: remove it"
                             .formatted(ex.getCodePoint()));
         } catch (final YamlEngineException | IllegalArgumentException ex) {
-            throw new TemplateException(new Position(file, 0), "invalid YAML: " + ex.getMessage());
+            throw new DocumentException(new Position(file, 0), "invalid YAML: " + ex.getMessage());
         }
     }
 
-    private static TemplateException invalid(
+    private static DocumentException invalid(
             final Path file, final String text, final MarkedYamlEngineException ex) {
         final Position position = positionOf(file, ex.getProblemMark());
         if (ex.getProblem().contains("(TAB)")) {
-            return new TemplateException(position, "YAML does not allow a tab here: use spaces");
+            return new DocumentException(position, "YAML does not allow a tab here: use spaces");
         }
         final List<String> lines = text.lines().limit(position.line()).toList();
         for (int line = lines.size(); line > 0; line--) {
             if (NO_BREAK_SPACE.matcher(lines.get(line - 1)).lookingAt()) {
-                return new TemplateException(
+                return new DocumentException(
                         new Position(file, line),
                         "YAML does not allow a no-break space (U+00A0) here: use a plain space");
             }
@@ -90,7 +88,7 @@ final class YamlTree {
                 start == 0 || start == position.line()
                         ? ""
                         : " (%s that begins in line %s)".formatted(ex.getContext(), start);
-        return new TemplateException(position, "invalid YAML: " + ex.getProblem() + context);
+        return new DocumentException(position, "invalid YAML: " + ex.getProblem() + context);
     }
 
     private static Position positionOf(final Path file, final Optional<Mark> mark) {
@@ -119,7 +117,7 @@ final class YamlTree {
         if (event instanceof final AliasEvent alias) {
             final Node node = anchors.get(alias.getAlias().getValue());
             if (node == null) {
-                throw new TemplateException(
+                throw new DocumentException(
                         position,
                         "no value before this line has the anchor &%s: put text that begins with '*' in quotes"
                                 .formatted(alias.getAlias().getValue()));

@@ -1,12 +1,10 @@
-package io.berth.templates.document;
+package io.berth.document;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.berth.templates.Position;
-import io.berth.templates.TemplateException;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.Collections;
@@ -17,8 +15,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * An immutable value of a template: a map, a list, a scalar, or nothing. A value in a map has the
- * line of its key. The accessors throw {@link TemplateException} if the value has another type.
+ * An immutable value of a file: a map, a list, a scalar, or nothing. A value in a map has the line
+ * of its key. The accessors throw {@link DocumentException} if the value has another type.
  *
  * <p>Trees may share nodes. The factories refuse a tree that would exceed the limits if it were
  * written out, so code that builds trees from trees needs no size limit of its own.
@@ -93,14 +91,14 @@ public final class Node {
     static void checkSize(
             final Position position, final int depth, final long values, final long characters) {
         if (values > MAX_VALUES || characters > MAX_CHARACTERS) {
-            throw new TemplateException(
+            throw new DocumentException(
                     position,
                     "this has more than %s values or %s characters, counting any aliases and references in full"
                             .formatted(MAX_VALUES, MAX_CHARACTERS));
         }
 
         if (depth > MAX_DEPTH) {
-            throw new TemplateException(
+            throw new DocumentException(
                     position, "values are nested more than " + MAX_DEPTH + " levels deep");
         }
     }
@@ -244,12 +242,12 @@ public final class Node {
     }
 
     /** Returns an exception with this value's line. */
-    public TemplateException error(final String cause) {
-        return new TemplateException(position, cause);
+    public DocumentException error(final String cause) {
+        return new DocumentException(position, cause);
     }
 
     /** Returns the exception for a wrong value. {@code expected} is such as "a list". */
-    public TemplateException mustBe(final String expected) {
+    public DocumentException mustBe(final String expected) {
         final String subject = name == null ? "this value" : name;
         return error(
                 isAbsent()

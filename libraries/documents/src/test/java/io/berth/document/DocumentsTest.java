@@ -1,4 +1,4 @@
-package io.berth.templates.document;
+package io.berth.document;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.templates.TemplateException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +28,7 @@ class DocumentsTest {
     }
 
     private static String error(final String text) {
-        return assertThrows(TemplateException.class, () -> parse(text)).getMessage();
+        return assertThrows(DocumentException.class, () -> parse(text)).getMessage();
     }
 
     private Node load(final byte[] bytes) throws IOException {
@@ -84,7 +83,7 @@ class DocumentsTest {
         assertEquals(
                 "t.yaml:1: a must be a map of keys and values, not 'b:\u00A01', which has a no-break space (U+00A0): use a plain space",
                 assertThrows(
-                                TemplateException.class,
+                                DocumentException.class,
                                 () -> parse("a:\n  b:\u00A01").get("a").entries())
                         .getMessage());
         assertEquals(
@@ -95,11 +94,11 @@ class DocumentsTest {
                         .startsWith("t.yaml:1: no value before this line has the anchor &a"));
         assertEquals(
                 "t.yaml:2: b must be a whole number, not 'x'",
-                assertThrows(TemplateException.class, () -> parse("a: 1\nb: x").get("b").integer())
+                assertThrows(DocumentException.class, () -> parse("a: 1\nb: x").get("b").integer())
                         .getMessage());
         assertTrue(
                 assertThrows(
-                                TemplateException.class,
+                                DocumentException.class,
                                 () -> load("a: 1\nb: é\n".getBytes(ISO_8859_1)))
                         .getMessage()
                         .endsWith(":2: this is not text in UTF-8: save the file as UTF-8"));
@@ -117,7 +116,7 @@ class DocumentsTest {
                 "t.yaml:1: values are nested more than 100 levels deep",
                 error("[".repeat(100_000)));
         assertTrue(
-                assertThrows(TemplateException.class, () -> load(new byte[(4 << 20) + 1]))
+                assertThrows(DocumentException.class, () -> load(new byte[(4 << 20) + 1]))
                         .getMessage()
                         .endsWith("larger than the limit of 4 MiB"));
     }

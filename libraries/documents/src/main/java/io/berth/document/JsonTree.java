@@ -1,12 +1,10 @@
-package io.berth.templates.document;
+package io.berth.document;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
-import io.berth.templates.Position;
-import io.berth.templates.TemplateException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -40,12 +38,12 @@ final class JsonTree {
             final Node root =
                     parser.nextToken() == null ? Node.absent(new Position(file, 0)) : tree.value(0);
             if (parser.nextToken() != null) {
-                throw new TemplateException(tree.position(), "text follows the end of the JSON");
+                throw new DocumentException(tree.position(), "text follows the end of the JSON");
             }
             return root;
         } catch (final JsonProcessingException ex) {
             final int line = ex.getLocation() == null ? 0 : ex.getLocation().getLineNr();
-            throw new TemplateException(
+            throw new DocumentException(
                     new Position(file, Math.max(line, 0)),
                     "invalid JSON: "
                             + ex.getOriginalMessage()

@@ -1,6 +1,5 @@
-package io.berth.templates.document;
+package io.berth.document;
 
-import io.berth.templates.Position;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
@@ -11,14 +10,17 @@ import java.util.function.IntUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How a kind of template reads the values that have no quotes. */
+/** How a kind of file reads the values that have no quotes. */
 public enum Dialect {
     /** YAML 1.1 without dates: {@code off} is false, {@code 010} is 8 and {@code 1.10} is 1.1. */
     CLOUDFORMATION,
     /**
      * YAML 1.2 with dates, and the numbers of JavaScript: {@code off} is text and {@code 1.0} is 1.
      */
-    SERVERLESS;
+    SERVERLESS,
+
+    /** Every value is the text that was written, so a model named {@code 1.10} keeps its name. */
+    PLAIN;
 
     private static final int MAX_LENGTH = 64;
     private static final Pattern BOOLEAN = Pattern.compile("[Tt]rue|TRUE|[Ff]alse|FALSE");
@@ -42,7 +44,7 @@ public enum Dialect {
 
     /** Returns the number, boolean or text that an unquoted scalar stands for. */
     public Node read(final Position position, final String text) {
-        if (text.length() > MAX_LENGTH) {
+        if (this == PLAIN || text.length() > MAX_LENGTH) {
             return Node.text(position, text);
         }
         if (BOOLEAN.matcher(text).matches()) {

@@ -1,17 +1,15 @@
-package io.berth.templates.document;
+package io.berth.document;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.config.TextFile;
-import io.berth.templates.Position;
-import io.berth.templates.TemplateException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Loads a YAML or JSON file. Every fault is a {@link TemplateException}. */
+/** Loads a YAML or JSON file. Every fault is a {@link DocumentException}. */
 public final class Documents {
     public static final int MAX_FILE_MIB = 4;
 
@@ -39,7 +37,7 @@ public final class Documents {
         // JSON may be indented with tabs, which YAML forbids, but YAML may also begin with a brace.
         try {
             return JsonTree.parse(file, text, dialect);
-        } catch (final TemplateException ex) {
+        } catch (final DocumentException ex) {
             if (file.toString().endsWith(".json")) {
                 throw ex;
             }
@@ -56,17 +54,17 @@ public final class Documents {
     public static String textWithReturns(final Path file) {
         final Position position = new Position(file, 0);
         if (!Files.isRegularFile(file)) {
-            throw new TemplateException(
+            throw new DocumentException(
                     position, Files.exists(file) ? "this is not a file" : "there is no such file");
         }
         final byte[] bytes;
         try (InputStream in = Files.newInputStream(file)) {
             bytes = in.readNBytes(MAX_BYTES + 1);
         } catch (final IOException ex) {
-            throw new TemplateException(position, "the file cannot be read: check its permissions");
+            throw new DocumentException(position, "the file cannot be read: check its permissions");
         }
         if (bytes.length > MAX_BYTES) {
-            throw new TemplateException(
+            throw new DocumentException(
                     position, "the file is larger than the limit of " + MAX_FILE_MIB + " MiB");
         }
         try {
@@ -74,14 +72,14 @@ public final class Documents {
         } catch (final CharacterCodingException notText) {
             final String valid = new String(bytes, UTF_8).split("[\\x00\\uFFFD]", 2)[0];
             final int line = 1 + (int) valid.chars().filter(one -> one == '\n').count();
-            throw new TemplateException(
+            throw new DocumentException(
                     new Position(file, line), "this is not text in UTF-8: save the file as UTF-8");
         }
     }
 
-    static TemplateException duplicate(
+    static DocumentException duplicate(
             final Position position, final String key, final Node first) {
-        return new TemplateException(
+        return new DocumentException(
                 position,
                 "the key '%s' is already set in line %s: remove one of them"
                         .formatted(key, first.position().line()));

@@ -1,8 +1,8 @@
-package io.berth.templates;
+package io.berth.document;
 
 import java.nio.file.Path;
 
-/** A line of a template, counted from 1. The line is 0 if the whole file is meant. */
+/** A line of a file, counted from 1. The line is 0 if the whole file is meant. */
 public record Position(Path file, int line) {
     @Override
     public String toString() {
