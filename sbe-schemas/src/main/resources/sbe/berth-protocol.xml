@@ -103,6 +103,8 @@
       <validValue name="TENANT_MEMORY" sinceVersion="3" description="another sandbox would exceed the memory quota of the tenant">49</validValue>
       <validValue name="NO_SERVER" sinceVersion="5" description="no server of the function has a free slot; limitCurrent counts the slots that serve">50</validValue>
       <validValue name="TENANT_ID" sinceVersion="5" description="the function isolates tenant IDs and the call has none (limitAllowed is 1), or the reverse (0)">51</validValue>
+      <validValue name="TEAM_CONCURRENCY" sinceVersion="6" description="as a cause: the team holds as many slots of the pool as it may">52</validValue>
+      <validValue name="POOL_IS_SHARED" sinceVersion="6" description="the pool has teams, or servers with different models, and the request names no team of it, or no model">53</validValue>
     </enum>
     <enum name="ServerAction" encodingType="uint8" description="What an operator does to a server">
       <validValue name="NONE" description="not set">0</validValue>
@@ -110,6 +112,8 @@
       <validValue name="DRAIN" description="sends it no further calls">2</validValue>
       <validValue name="UNDRAIN" description="cancels a drain">3</validValue>
       <validValue name="DETACH" description="drains it and then forgets it">4</validValue>
+      <validValue name="ATTACH_ADDRESS" sinceVersion="6" description="adds the server as an address of the DNS name in options, with that name's settings">5</validValue>
+      <validValue name="RELEASE" sinceVersion="6" description="frees the slots that dead workers and silent front ends hold of all the function's servers">6</validValue>
     </enum>
     <enum name="ServerReport" encodingType="uint8" description="What a front end has noticed of a server">
       <validValue name="NONE" description="nothing">0</validValue>
@@ -970,7 +974,32 @@
     <data name="name" id="5" type="varString" description="name of the function"/>
     <data name="address" id="6" type="varString" description="URL of the server, or the name of the worker that has offered it; at most 128 bytes"/>
     <data name="check" id="7" type="varString" description="ATTACH: path of the health check, at most 127 bytes; empty: it only connects"/>
-    <data name="options" id="8" type="varString" sinceVersion="6" description="ATTACH: further settings as words, at most 255 bytes, which the balancer only passes on"/>
+    <data name="options" id="8" type="varString" sinceVersion="6" description="ATTACH: further settings as words, at most 255 bytes, which the balancer only passes on; ATTACH_ADDRESS: URL of the name"/>
+  </sbe:message>
+  <sbe:message name="ApplyPool" id="288" sinceVersion="6" description="Replaces the servers, teams and limits of a function, and its tenant's document (rule 77); answered with AdminResult">
+    <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="timeoutNs" id="2" type="int64" description="as in CreateFunction"/>
+    <field name="reservedConcurrency" id="3" type="uint32" description="as in CreateFunction"/>
+    <field name="maxQueued" id="4" type="uint32" description="as in CreateFunction; with teams, for each of them"/>
+    <group name="servers" id="5" dimensionType="groupOfAtMost128" description="any other is detached">
+      <field name="slots" id="6" type="uint16" description="as in ChangeServer"/>
+      <field name="weight" id="7" type="uint8" description="1 to 100"/>
+      <field name="isName" id="8" type="BooleanType" description="TRUE: each address of the host is a server with these settings"/>
+      <field name="repeats" id="9" type="BooleanType" description="TRUE: check and models are those of the previous server, and empty here"/>
+      <data name="address" id="10" type="varString" description="as in ChangeServer"/>
+      <data name="check" id="11" type="varString" description="as in ChangeServer, followed by a space and its options if it has any"/>
+      <data name="models" id="12" type="varString" description="names between spaces; empty: it has every model"/>
+    </group>
+    <group name="teams" id="13" dimensionType="groupOfAtMost64" description="any other is removed">
+      <field name="slots" id="14" type="uint32" description="the most slots that it holds; 0: it has no limit"/>
+      <field name="weight" id="15" type="uint8" description="1 to 100"/>
+      <field name="priority" id="16" type="uint8" description="as in Invoke"/>
+      <data name="name" id="17" type="varString" description="at most 64 bytes"/>
+    </group>
+    <data name="tenant" id="18" type="varString" description="name of the tenant"/>
+    <data name="name" id="19" type="varString" description="name of the function"/>
+    <data name="expected" id="20" type="varString" description="as in SetTenantDocument"/>
+    <data name="document" id="21" type="varString" description="as in SetTenantDocument"/>
   </sbe:message>
   <sbe:message name="OfferServer" id="51" sinceVersion="5" description="Offers the worker as a server of a function or, without a name, to forward calls to attached servers (rule 72); not answered">
     <field name="workerId" id="1" type="uint64" description="worker id issued by the log"/>
@@ -1033,9 +1062,12 @@
       <field name="wanted" id="18" type="uint16" description="slots that the client would like to hold"/>
       <field name="isNeeded" id="19" type="BooleanType" description="TRUE: requests wait for these slots, and take no others"/>
       <field name="report" id="20" type="ServerReport" description="sent once"/>
+      <field name="awaitedUpTo" id="24" type="int64" description="granted, as last seen, plus the waiting requests that take only this server; 0: there are none"/>
     </group>
     <data name="tenant" id="21" type="varString" description="name of the tenant; empty with a borrowerId"/>
     <data name="name" id="22" type="varString" description="name of the function; empty with a borrowerId"/>
+    <data name="team" id="25" type="varString" description="the team of its requests, or empty; empty with a borrowerId"/>
+    <data name="model" id="26" type="varString" description="the model that they need, * if any will do, or empty; empty with a borrowerId"/>
   </sbe:message>
   <sbe:message name="WorkerSilent" id="37" sinceVersion="5" description="Answers QueryWorker; not numbered, because the client asks again">
     <field name="workerId" id="1" type="uint64" description="as in QueryWorker"/>
@@ -1056,12 +1088,13 @@
     <field name="tickets" id="13" type="uint32" description="tickets in the queue"/>
     <field name="limitCurrent" id="14" type="uint32" description="as in Rejected, for reason or else for cause"/>
     <field name="limitAllowed" id="15" type="uint32" description="as in Rejected, for reason or else for cause"/>
-    <field name="slots" id="16" type="uint16" description="slots of the server; 0: it is not in service"/>
+    <field name="slots" id="16" type="uint16" description="slots of the server; 0: it is not in service, or lacks the model"/>
     <field name="reason" id="17" type="RejectReason" description="why tickets were refused; NO_LABELLED_WORKER: the function is called through workers"/>
     <field name="cause" id="18" type="RejectReason" description="what the tickets wait for"/>
     <field name="keeps" id="19" type="BooleanType" description="TRUE: slots may be used again, and held while idle"/>
     <field name="mayRetry" id="20" type="BooleanType" description="TRUE: a needed slot is about to be free"/>
     <field name="isGone" id="22" type="BooleanType" description="TRUE: the server has been detached, and the loan has ended"/>
+    <field name="weight" id="23" type="uint8" description="weight of the server"/>
     <data name="code" id="21" type="varString" description="the server as in StartSandbox; empty if it is unchanged"/>
   </sbe:message>
   <sbe:message name="SetMaxPayload" id="266" sinceVersion="2" description="Sets the longest payload that the cell admits; answered with AdminResult">

@@ -658,16 +658,18 @@
     <data name="address" id="16" type="varString" description="as in ChangeServer"/>
     <data name="check" id="17" type="varString" description="as in ChangeServer, followed by a space and its options if it has any"/>
   </sbe:message>
-  <sbe:message name="ServerRests" id="66" sinceVersion="6" description="What the records of servers lack: their rests, their health and large numbers of slots">
-    <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
-      <field name="recordIndex" id="2" type="int32" description="index of the server"/>
-      <field name="restsUntilNs" id="3" type="int64" description="cluster time until which it has no seats; 0: it does not rest"/>
-      <field name="errorReports" id="4" type="uint8" description="events SERVER_ERRS without a good response between them, up to 4"/>
-      <field name="moreSlots" id="5" type="int32" description="its slots beyond 256"/>
-      <field name="isChecked" id="6" type="uint8" description="1: a seat has started since the last doubt of its health"/>
-      <field name="checkPauseNs" id="7" type="int64" description="how long it may be without a seat while it is lent"/>
-      <field name="seatDueNs" id="8" type="int64" description="cluster time from which it needs a seat again"/>
-    </group>
+  <sbe:message name="ServerParts" id="66" sinceVersion="6" description="What the record of a server lacks: its rests, its health, large numbers of slots and its place in a pool">
+    <field name="recordIndex" id="1" type="int32" description="index of the server"/>
+    <field name="restsUntilNs" id="2" type="int64" description="cluster time until which it has no seats; 0: it does not rest"/>
+    <field name="errorReports" id="3" type="uint8" description="events SERVER_ERRS without a good response between them, up to 4"/>
+    <field name="moreSlots" id="4" type="int32" description="its slots beyond 256"/>
+    <field name="isChecked" id="5" type="uint8" description="1: a seat has started since the last doubt of its health"/>
+    <field name="checkPauseNs" id="6" type="int64" description="how long it may be without a seat while it is lent"/>
+    <field name="seatDueNs" id="7" type="int64" description="cluster time from which it needs a seat again"/>
+    <field name="weight" id="8" type="uint8" description="as in ApplyPool; 0: it has none, which counts as 1"/>
+    <field name="turn" id="9" type="int64" description="orders equally busy servers of a pool, the lowest first"/>
+    <data name="models" id="10" type="varString" description="as in ApplyPool"/>
+    <data name="dnsName" id="11" type="varString" description="URL of the name that it is an address of, its own if it is a name, or empty"/>
   </sbe:message>
   <sbe:message name="Tickets" id="67" sinceVersion="6" description="What the records of invocations lack: those that are tickets">
     <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
@@ -677,31 +679,43 @@
       <field name="ticketNext" id="5" type="int32" description="link in the borrower's list"/>
     </group>
   </sbe:message>
-  <sbe:message name="Borrowers" id="68" sinceVersion="6" description="The front ends that borrow slots, one record for each function">
+  <sbe:message name="Pools" id="68" sinceVersion="6" description="What the records of deployments lack: those of functions that have had ApplyPool">
     <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
-      <field name="recordIndex" id="2" type="int32" description="index of the record"/>
-      <field name="generation" id="3" type="int64" description="generation of the index"/>
-      <field name="function" id="4" type="int32" description="index of its function"/>
-      <field name="clientId" id="5" type="uint64" description="client id"/>
-      <field name="principalHash" id="6" type="int64" description="hash of the client's principal"/>
-      <field name="handle" id="7" type="uint64" description="as in Borrow"/>
-      <field name="stamp" id="8" type="int64" description="as in its newest Borrow"/>
-      <field name="heardAtNs" id="9" type="int64" description="cluster time of its newest Borrow"/>
-      <field name="expiresAtNs" id="10" type="int64" description="cluster time at which its slots are free"/>
-      <field name="recalledUntilNs" id="11" type="int64" description="cluster time until which it may not keep slots"/>
-      <field name="ticketsGranted" id="12" type="int64" description="as in Loan"/>
-      <field name="passed" id="13" type="int64" description="as in Borrow"/>
-      <field name="failed" id="14" type="int64" description="as in Borrow"/>
-      <field name="busyNs" id="15" type="int64" description="as in Borrow"/>
-      <field name="keeps" id="16" type="uint8" description="1: as in its newest Loan"/>
-      <field name="mayIdle" id="17" type="uint8" description="1: it may hold idle slots that it has not returned yet"/>
-      <field name="ticketHead" id="18" type="int32" description="its oldest ticket"/>
-      <field name="ticketTail" id="19" type="int32" description="its newest ticket"/>
-      <field name="loanHead" id="20" type="int32" description="its oldest loan"/>
-      <field name="loanTail" id="21" type="int32" description="its newest loan"/>
+      <field name="recordIndex" id="2" type="int32" description="index of the deployment"/>
+      <field name="isPool" id="3" type="uint8" description="always 1"/>
+      <field name="modelsDiffer" id="4" type="uint8" description="1: not all its servers have the same models"/>
+      <field name="teamHead" id="5" type="int32" description="its oldest team"/>
+      <field name="teamTail" id="6" type="int32" description="its newest team"/>
+      <field name="serverTurn" id="7" type="int64" description="the highest turn that a server has taken"/>
     </group>
   </sbe:message>
-  <sbe:message name="Loans" id="69" sinceVersion="6" description="The slots of one server that one borrower holds">
+  <sbe:message name="Borrower" id="69" sinceVersion="6" description="A front end that borrows a function's slots for one team and model">
+    <field name="recordIndex" id="1" type="int32" description="index of the record"/>
+    <field name="generation" id="2" type="int64" description="generation of the index"/>
+    <field name="function" id="3" type="int32" description="index of its function"/>
+    <field name="clientId" id="4" type="uint64" description="client id"/>
+    <field name="principalHash" id="5" type="int64" description="hash of the client's principal"/>
+    <field name="handle" id="6" type="uint64" description="as in Borrow"/>
+    <field name="stamp" id="7" type="int64" description="as in its newest Borrow"/>
+    <field name="heardAtNs" id="8" type="int64" description="cluster time of its newest Borrow"/>
+    <field name="expiresAtNs" id="9" type="int64" description="cluster time at which its slots are free"/>
+    <field name="recalledUntilNs" id="10" type="int64" description="cluster time until which it may not keep slots"/>
+    <field name="ticketsGranted" id="11" type="int64" description="as in Loan"/>
+    <field name="passed" id="12" type="int64" description="as in Borrow"/>
+    <field name="failed" id="13" type="int64" description="as in Borrow"/>
+    <field name="busyNs" id="14" type="int64" description="as in Borrow"/>
+    <field name="keeps" id="15" type="uint8" description="1: as in its newest Loan"/>
+    <field name="mayIdle" id="16" type="uint8" description="1: it may hold idle slots that it has not returned yet"/>
+    <field name="ticketHead" id="17" type="int32" description="its oldest ticket"/>
+    <field name="ticketTail" id="18" type="int32" description="its newest ticket"/>
+    <field name="loanHead" id="19" type="int32" description="its oldest loan"/>
+    <field name="loanTail" id="20" type="int32" description="its newest loan"/>
+    <field name="team" id="21" type="int32" description="index of its team; -1: the pool has none of that name"/>
+    <field name="overtaken" id="22" type="uint8" description="slots in a row that have gone to a higher priority instead"/>
+    <data name="teamName" id="23" type="varString" description="as in Borrow"/>
+    <data name="model" id="24" type="varString" description="as in Borrow"/>
+  </sbe:message>
+  <sbe:message name="Loans" id="70" sinceVersion="6" description="The slots of one server that one borrower holds">
     <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
       <field name="recordIndex" id="2" type="int32" description="index of the record"/>
       <field name="generation" id="3" type="int64" description="generation of the index"/>
@@ -715,7 +729,20 @@
       <field name="requests" id="11" type="int64" description="as in Borrow"/>
       <field name="busy" id="12" type="int32" description="as in Borrow"/>
       <field name="toldSlots" id="13" type="int32" description="slots in its newest Loan"/>
+      <field name="awaitedUpTo" id="14" type="int64" description="as in Borrow"/>
     </group>
+  </sbe:message>
+  <sbe:message name="Team" id="71" sinceVersion="6" description="A team of a pool">
+    <field name="recordIndex" id="1" type="int32" description="index of the record"/>
+    <field name="generation" id="2" type="int64" description="generation of the index"/>
+    <field name="previous" id="3" type="int32" description="link in the pool's list"/>
+    <field name="next" id="4" type="int32" description="link in the pool's list"/>
+    <field name="slots" id="5" type="int32" description="as in ApplyPool"/>
+    <field name="weight" id="6" type="uint8" description="as in ApplyPool"/>
+    <field name="priority" id="7" type="uint8" description="as in ApplyPool"/>
+    <field name="usedNs" id="8" type="int64" description="the time of its slots, divided by its weight; only differences count"/>
+    <field name="countedAtNs" id="9" type="int64" description="cluster time up to which usedNs counts"/>
+    <data name="name" id="10" type="varString" description="as in ApplyPool"/>
   </sbe:message>
   <sbe:message name="SnapshotEnd" id="99" description="Closes a snapshot; without it the snapshot is refused">
     <field name="records" id="1" type="uint64" description="records before this one"/>

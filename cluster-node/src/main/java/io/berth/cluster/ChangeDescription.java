@@ -1,5 +1,6 @@
 package io.berth.cluster;
 
+import io.berth.schemas.protocol.ApplyPoolDecoder;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.ChangeFunctionDecoder;
 import io.berth.schemas.protocol.ChangeKeysDecoder;
@@ -131,6 +132,7 @@ final class ChangeDescription {
                 addQuota("codeQuotaMb", set.codeQuotaMb());
             }
             case ChangeServerDecoder.TEMPLATE_ID -> server(as(new ChangeServerDecoder()));
+            case ApplyPoolDecoder.TEMPLATE_ID -> pool(as(new ApplyPoolDecoder()));
             case SetIsolationDecoder.TEMPLATE_ID -> {
                 final SetIsolationDecoder set = as(new SetIsolationDecoder());
                 name("set-isolation", set.tenant(), "");
@@ -145,9 +147,23 @@ final class ChangeDescription {
         return true;
     }
 
+    private void pool(final ApplyPoolDecoder pool) {
+        final ApplyPoolDecoder.ServersDecoder servers = pool.servers();
+        servers.forEach(ApplyPoolDecoder.ServersDecoder::sbeSkip);
+        final ApplyPoolDecoder.TeamsDecoder teams = pool.teams();
+        teams.forEach(ApplyPoolDecoder.TeamsDecoder::sbeSkip);
+        name("apply-pool", pool.tenant(), pool.name());
+        add("servers", servers.count());
+        add("teams", teams.count());
+        pool.skipExpected();
+        add("document", startOf(pool.document(), SHORT_DIGEST));
+    }
+
     private void server(final ChangeServerDecoder change) {
         name(
-                change.action().name().toLowerCase(Locale.ROOT) + "-server",
+                change.action() == ServerAction.ATTACH_ADDRESS
+                        ? "attach-address"
+                        : change.action().name().toLowerCase(Locale.ROOT) + "-server",
                 change.tenant(),
                 change.name());
         add("server", change.address());

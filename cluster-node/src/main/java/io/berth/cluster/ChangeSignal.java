@@ -12,7 +12,10 @@ public final class ChangeSignal {
     /** Holds the oldest mark that has not been taken, which covers all later changes as well. */
     private final BlockingQueue<Mark> pending = new ArrayBlockingQueue<>(1);
 
+    private volatile long countAsLeader = -1;
+
     // Used only on the service's thread.
+    private long count;
     private boolean hasChanged;
     private long timestampNs;
     private long registrationEpoch;
@@ -29,11 +32,22 @@ public final class ChangeSignal {
         hasChanged = true;
     }
 
+    /**
+     * Returns a number that each change and each new leadership raises, or -1 unless this node
+     * leads.
+     */
+    public long countAsLeader() {
+        return countAsLeader;
+    }
+
     /** Called on the service's thread between log entries. */
     void poll(final CallJournal journal) {
         final long epoch = journal.directory().registrationEpoch();
         if ((hasChanged || epoch != registrationEpoch) && journal.leads()) {
             pending.offer(new Mark(timestampNs, registrationEpoch));
+        }
+        if (hasChanged || journal.leads() != countAsLeader >= 0) {
+            countAsLeader = journal.leads() ? ++count : -1;
         }
         hasChanged = false;
         timestampNs = journal.directory().timestampNs();

@@ -1,5 +1,6 @@
 package io.berth.cluster;
 
+import io.berth.schemas.protocol.ApplyPoolDecoder;
 import io.berth.schemas.protocol.ChangeFunctionDecoder;
 import io.berth.schemas.protocol.ChangeKeysDecoder;
 import io.berth.schemas.protocol.ChangeServerDecoder;
@@ -56,6 +57,7 @@ public final class Changes {
                     SetOutageDecoder.TEMPLATE_ID,
                     SetIsolationDecoder.TEMPLATE_ID,
                     ChangeServerDecoder.TEMPLATE_ID,
+                    ApplyPoolDecoder.TEMPLATE_ID,
                     SetMaxPayloadDecoder.TEMPLATE_ID,
                     SetStoragePolicyDecoder.TEMPLATE_ID,
                     SetFeatureLevelDecoder.TEMPLATE_ID,

@@ -7,6 +7,7 @@ import io.berth.placement.message.ClientRequests.Invoke;
 import io.berth.placement.message.IngressMessage;
 import io.berth.placement.message.OperatorMessages.AdminResult;
 import io.berth.placement.state.FeatureLevel;
+import io.berth.schemas.protocol.ApplyPoolDecoder;
 import io.berth.schemas.protocol.ChangeFunctionDecoder;
 import io.berth.schemas.protocol.ChangeServerDecoder;
 import io.berth.schemas.protocol.DescribeCellEpochDecoder;
@@ -185,6 +186,7 @@ public final class IngressAdapter {
                 || templateId == SetOutageDecoder.TEMPLATE_ID
                 || templateId == SetIsolationDecoder.TEMPLATE_ID
                 || templateId == ChangeServerDecoder.TEMPLATE_ID
+                || templateId == ApplyPoolDecoder.TEMPLATE_ID
                 || templateId == SetMaxPayloadDecoder.TEMPLATE_ID
                 || templateId >= ChangeFunctionDecoder.TEMPLATE_ID
                         && templateId <= ListVersionsDecoder.TEMPLATE_ID

@@ -35,6 +35,7 @@ import io.berth.placement.message.OperatorRequests.SetPerSandbox;
 import io.berth.placement.message.OperatorRequests.SetPolicy;
 import io.berth.placement.message.OperatorRequests.SetTenant;
 import io.berth.placement.message.OperatorRequests.UndrainWorker;
+import io.berth.placement.message.ServerRequests.ApplyPool;
 import io.berth.placement.message.ServerRequests.ChangeServer;
 import io.berth.placement.message.VersionMessages.ChangeFunction;
 import io.berth.placement.message.VersionMessages.DeployFunction;
@@ -42,6 +43,7 @@ import io.berth.placement.message.VersionMessages.Guard;
 import io.berth.placement.message.VersionMessages.ListVersions;
 import io.berth.placement.state.ClusterSettings;
 import io.berth.placement.state.PolicySettings;
+import io.berth.schemas.protocol.ApplyPoolDecoder;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.CancelInvocationDecoder;
@@ -85,8 +87,11 @@ import io.berth.schemas.protocol.SetPolicyDecoder;
 import io.berth.schemas.protocol.SetTenantDecoder;
 import io.berth.schemas.protocol.SetTenantDocumentDecoder;
 import io.berth.schemas.protocol.UndrainWorkerDecoder;
+import io.berth.wire.PoolSettings;
 import io.berth.wire.RecordFields;
 import io.berth.wire.Route;
+import io.berth.wire.ServerLimits;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Decodes the messages of operators. */
@@ -130,6 +135,7 @@ final class OperatorDecoder extends IngressDecoder {
             case SetLeaseDecoder.TEMPLATE_ID -> read(of(new SetLeaseDecoder()));
             case SetOutageDecoder.TEMPLATE_ID -> read(of(new SetOutageDecoder()));
             case ChangeServerDecoder.TEMPLATE_ID -> read(of(new ChangeServerDecoder()));
+            case ApplyPoolDecoder.TEMPLATE_ID -> read(of(new ApplyPoolDecoder()));
             case SetIsolationDecoder.TEMPLATE_ID -> read(of(new SetIsolationDecoder()));
             case ListHeldCallsDecoder.TEMPLATE_ID -> read(of(new ListHeldCallsDecoder()));
             case ChangeFunctionDecoder.TEMPLATE_ID -> read(of(new ChangeFunctionDecoder()));
@@ -339,7 +345,11 @@ final class OperatorDecoder extends IngressDecoder {
     private ChangeServer read(final ChangeServerDecoder m) {
         isSound =
                 m.action() != ServerAction.NONE
-                        && m.action().value() <= ServerAction.DETACH.value();
+                        && m.action().value()
+                                <= (entry.version < ServerLimits.POOL_LEVEL
+                                                ? ServerAction.DETACH
+                                                : ServerAction.RELEASE)
+                                        .value();
         return new ChangeServer(
                 session,
                 m.correlationId(),
@@ -350,6 +360,48 @@ final class OperatorDecoder extends IngressDecoder {
                 text(m::getAddress),
                 text(m::getCheck),
                 text(m::getOptions));
+    }
+
+    private ApplyPool read(final ApplyPoolDecoder m) {
+        final List<PoolSettings.Server> servers = new ArrayList<>();
+        String check = "";
+        String models = "";
+        for (final ApplyPoolDecoder.ServersDecoder one : m.servers()) {
+            final String address = text(one::getAddress);
+            final String ownCheck = text(one::getCheck);
+            final String ownModels = text(one::getModels);
+            if (!toBoolean(one.repeats())) {
+                check = ownCheck;
+                models = ownModels;
+            }
+            servers.add(
+                    new PoolSettings.Server(
+                            address,
+                            check,
+                            one.slots(),
+                            one.weight(),
+                            models,
+                            toBoolean(one.isName())));
+        }
+        final List<PoolSettings.Team> teams = new ArrayList<>();
+        for (final ApplyPoolDecoder.TeamsDecoder one : m.teams()) {
+            teams.add(
+                    new PoolSettings.Team(
+                            text(one::getName), toInt(one.slots()), one.weight(), one.priority()));
+        }
+        return new ApplyPool(
+                session,
+                m.correlationId(),
+                new PoolSettings(
+                        m.timeoutNs(),
+                        m.reservedConcurrency(),
+                        toInt(m.maxQueued()),
+                        servers,
+                        teams),
+                text(m::getTenant),
+                text(m::getName),
+                text(m::getExpected),
+                text(m::getDocument));
     }
 
     private SetOutage read(final SetOutageDecoder m) {

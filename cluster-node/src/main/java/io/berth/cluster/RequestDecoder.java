@@ -156,6 +156,8 @@ final class RequestDecoder extends IngressDecoder {
         }
         borrow.tenant = borrow.borrowerId == 0 ? text(m::getTenant) : "";
         borrow.name = borrow.borrowerId == 0 ? text(m::getName) : "";
+        borrow.team = borrow.borrowerId == 0 ? text(m::getTeam) : "";
+        borrow.model = borrow.borrowerId == 0 ? text(m::getModel) : "";
         return borrow;
     }
 
@@ -167,6 +169,7 @@ final class RequestDecoder extends IngressDecoder {
         loan.wanted = m.wanted();
         loan.isNeeded = toBoolean(m.isNeeded());
         loan.report = m.report();
+        loan.awaitedUpTo = m.awaitedUpTo();
         isSound &= loan.report.value() <= ServerReport.STILL_ERRS.value();
     }
 

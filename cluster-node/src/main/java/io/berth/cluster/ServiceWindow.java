@@ -2,6 +2,7 @@ package io.berth.cluster;
 
 import io.berth.placement.view.CallJournal;
 import io.berth.placement.view.ClusterOverview;
+import io.berth.placement.view.PoolStatus;
 import io.berth.placement.view.ServerStatus;
 import java.io.IOException;
 import java.util.List;
@@ -36,6 +37,7 @@ public final class ServiceWindow implements ServiceProgress {
     private volatile long workedNs;
     private ClusterOverview last;
     private volatile List<ServerStatus> lastServers = List.of();
+    private volatile List<PoolStatus> lastPools = List.of();
     private long lastNs = System.nanoTime() - FRESH_NS;
 
     /** Runs pending queries. Called on the service's thread between log entries. */
@@ -124,6 +126,7 @@ public final class ServiceWindow implements ServiceProgress {
                     ask(
                             (journal, certifier) -> {
                                 lastServers = journal.servers().list("", "", true);
+                                lastPools = journal.pools().list("", "", true);
                                 return journal.overview();
                             },
                             WAIT_MS);
@@ -135,5 +138,10 @@ public final class ServiceWindow implements ServiceProgress {
     /** Returns all servers with their addresses, as they were at the last {@link #overview}. */
     public List<ServerStatus> servers() {
         return lastServers;
+    }
+
+    /** Returns all pools, as they were at the last {@link #overview}. */
+    public List<PoolStatus> pools() {
+        return lastPools;
     }
 }

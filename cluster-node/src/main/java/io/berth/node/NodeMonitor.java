@@ -126,6 +126,7 @@ final class NodeMonitor implements Monitored {
             ClusterMetrics.addCounts(samples, cell);
             if (status.isLeader()) {
                 ServerMetrics.add(samples, window.servers());
+                window.pools().forEach(pool -> PoolMetrics.add(samples, pool));
                 ClusterMetrics.addState(samples, cell);
                 ClusterMetrics.addLoad(samples, cell);
                 ClusterMetrics.addNeed(samples, cell.need());

@@ -113,7 +113,8 @@ public final class PlacementContext extends GroupContext {
         code = new CodeKeeper(this).start();
         final AccessKeeper access = AccessKeeper.startFor(this);
         final KeyWatch keys = KeyWatch.start(configuration().keys(), log());
-        return () -> CloseHelper.quietCloseAll(code, access, keys, initialiser);
+        final NameFollower names = new NameFollower(this);
+        return () -> CloseHelper.quietCloseAll(names, code, access, keys, initialiser);
     }
 
     private ClusteredService placementService() {

@@ -8,10 +8,13 @@ import io.berth.placement.state.BorrowerTable;
 import io.berth.placement.state.ClientTable;
 import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
+import io.berth.placement.state.Limits;
 import io.berth.placement.state.LoanTable;
 import io.berth.placement.state.LongColumn;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.RecordTable;
+import io.berth.placement.state.ServerTable;
+import io.berth.placement.state.TeamTable;
 import io.berth.placement.state.TenantTable;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.ServerReport;
@@ -58,6 +61,7 @@ public final class Borrowers {
         }
         takeReports(borrower, message);
         core.loans.endUnwanted(function);
+        final boolean hasWaited = ticketsOf(borrower) > 0;
         final RejectReason refusal = adjustTickets(client, borrower, message);
         for (int i = 0; i < message.count; i++) {
             final int loan = loanOf(borrower, message.loans[i]);
@@ -69,7 +73,15 @@ public final class Borrowers {
             }
         }
         final boolean hasTold = core.loans.tellChanges(borrower);
-        if (lacksLoans || refusal != RejectReason.NONE || message.wantsResponse && !hasTold) {
+        // Even a brief wait at a limit should have its cause.
+        final boolean meetsLimit =
+                !hasWaited
+                        && ticketsOf(borrower) > 0
+                        && core.poolQueue.causeOf(borrower) != RejectReason.NO_SERVER;
+        if (lacksLoans
+                || meetsLimit
+                || refusal != RejectReason.NONE
+                || message.wantsResponse && !hasTold) {
             core.loans.tellState(borrower, refusal);
         }
         core.scheduler.wakeAt(function, dueAtNs(borrower));
@@ -102,6 +114,9 @@ public final class Borrowers {
                 state.clients.get(client, ClientTable.PRINCIPAL_HASH));
         borrowers.set(borrower, BorrowerTable.HANDLE, message.handle);
         borrowers.set(borrower, BorrowerTable.STAMP, Long.MIN_VALUE);
+        borrowers.set(borrower, BorrowerTable.TEAM_NAME, message.team);
+        borrowers.set(borrower, BorrowerTable.TEAM, state.pools.findTeam(function, message.team));
+        borrowers.set(borrower, BorrowerTable.MODEL, message.model);
         lending.add(borrower);
         core.scheduler.wakeAt(function, state.nowNs() + TICKETS_LAST_NS);
         return borrower;
@@ -176,6 +191,16 @@ public final class Borrowers {
             core.servers.errs(server, NONE, entry.report == ServerReport.ERRS);
         }
 
+        final long awaitedUpTo =
+                Math.max(
+                        0,
+                        Math.min(
+                                entry.awaitedUpTo,
+                                loans.get(loan, LoanTable.GRANTED) + Limits.MAX_QUEUED));
+        if (awaitedUpTo != loans.get(loan, LoanTable.AWAITED_UP_TO)) {
+            loans.set(loan, LoanTable.AWAITED_UP_TO, awaitedUpTo);
+            core.scheduler.mark(state.servers.get(server, ServerTable.FUNCTION));
+        }
         final long returned = Math.min(entry.returned, loans.get(loan, LoanTable.GRANTED));
         final int slots =
                 returned > loans.get(loan, LoanTable.RETURNED)
@@ -203,7 +228,7 @@ public final class Borrowers {
         for (long i = Math.min(passed, MAX_CHANGE); i > 0 && ticketsOf(borrower) > 0; i--) {
             core.invocations.close(lending.tickets.first(borrower));
         }
-        final RejectReason unlent = core.loans.whyNotLent(function);
+        final RejectReason unlent = whyNotLentTo(borrower);
         final long granted = borrowers.get(borrower, BorrowerTable.TICKETS_GRANTED);
         final long unseen = granted - Math.max(0, Math.min(granted, message.ticketsSeen));
         final int wanted =
@@ -217,15 +242,23 @@ public final class Borrowers {
         RejectReason refusal =
                 missing == 0 || message.mayWait && !core.limits.isDisabled(function)
                         ? RejectReason.NONE
-                        : whyNotWait(function);
+                        : whyNotWait(borrower, function);
         for (int i = Math.min(missing, MAX_CHANGE); i > 0 && refusal == RejectReason.NONE; i--) {
-            refusal = whyNotQueue(function);
+            refusal = whyNotQueue(borrower, function);
             if (refusal == RejectReason.NONE) {
                 core.invocations.enqueueTicket(client, borrower, function);
             }
         }
         core.scheduler.mark(function);
         return refusal;
+    }
+
+    private RejectReason whyNotLentTo(final int borrower) {
+        final RejectReason reason =
+                core.loans.whyNotLent(borrowers.get(borrower, BorrowerTable.FUNCTION));
+        return reason == RejectReason.NONE && core.poolQueue.isStranger(borrower)
+                ? RejectReason.POOL_IS_SHARED
+                : reason;
     }
 
     private int ticketsOf(final int borrower) {
@@ -238,23 +271,37 @@ public final class Borrowers {
         }
     }
 
-    /** Like a call without mayWait, a request waits at a limit only if a recall may serve it. */
-    private RejectReason whyNotWait(final int function) {
+    /**
+     * Like a call without mayWait, a request waits at a limit only if a recall may serve it, or if
+     * it is a pool's own.
+     */
+    private RejectReason whyNotWait(final int borrower, final int function) {
         final RejectReason limit = core.limits.blocking(function);
-        if (limit != RejectReason.NONE) {
+        if (limit != RejectReason.NONE
+                && (limit != RejectReason.FUNCTION_CONCURRENCY || !state.pools.isPool(function))) {
             final boolean mayServe =
                     core.loans.recallUnder(function, limit, false)
                             || core.recalls.mayServe(NONE, function, 0, limit);
             return mayServe ? RejectReason.NONE : limit;
         }
-        return core.servers.mayServe(function) ? RejectReason.NONE : RejectReason.NO_SERVER;
+        final String model = borrowers.get(borrower, BorrowerTable.MODEL);
+        final boolean mayServe =
+                model.isEmpty()
+                        ? core.servers.mayServe(function)
+                        : core.servers.slotsWith(function, model) > 0;
+        return mayServe ? RejectReason.NONE : RejectReason.NO_SERVER;
     }
 
-    private RejectReason whyNotQueue(final int function) {
+    /** Each team has the whole queue, so that none can lock out another. */
+    private RejectReason whyNotQueue(final int borrower, final int function) {
         final FunctionTable functions = state.functions;
         final int tenant = functions.get(function, FunctionTable.TENANT);
-        if (functions.get(function, FunctionTable.QUEUED)
-                >= functions.get(function, FunctionTable.MAX_QUEUED)) {
+        final int team = borrowers.get(borrower, BorrowerTable.TEAM);
+        final int queued =
+                team == NONE
+                        ? functions.get(function, FunctionTable.QUEUED)
+                        : state.teams.get(team, TeamTable.TICKETS);
+        if (queued >= functions.get(function, FunctionTable.MAX_QUEUED)) {
             return RejectReason.QUEUE_FULL;
         }
         if (state.tenants.get(tenant, TenantTable.QUEUED)
@@ -286,6 +333,26 @@ public final class Borrowers {
             }
             borrower = next;
         }
+    }
+
+    /** Frees the slots of the function's borrowers that may no longer begin a request. */
+    void endSilent(final int function) {
+        int borrower = lending.first(function);
+        while (borrower != NONE) {
+            final int next = lending.next(borrower);
+            if (isSilent(borrower)) {
+                end(borrower);
+            }
+            borrower = next;
+        }
+    }
+
+    /** Returns whether the borrower holds slots although its lease is over. */
+    public boolean isSilent(final int borrower) {
+        return borrowers.get(borrower, BorrowerTable.HELD) > 0
+                && ticketsOf(borrower) == 0
+                && state.nowNs() - borrowers.get(borrower, BorrowerTable.HEARD_AT_NS)
+                        > core.loans.leaseNs();
     }
 
     private void end(final int borrower) {

@@ -8,7 +8,6 @@ import static io.berth.placement.state.RecordTable.NONE;
 
 import io.berth.migration.LevelRule;
 import io.berth.placement.message.ClientRequests.Invoke;
-import io.berth.placement.state.BorrowerTable;
 import io.berth.placement.state.ClientTable;
 import io.berth.placement.state.ClusterIds;
 import io.berth.placement.state.ClusterTable;
@@ -32,7 +31,7 @@ final class Invocations {
     /** How long a call without mayWait waits for a booking to be recalled. */
     private static final long BRIEF_WAIT_NS = 50_000_000L;
 
-    private static final int NORMAL_PRIORITY = 1;
+    static final int NORMAL_PRIORITY = 1;
 
     private final PlacementCore core;
     private final PlacementState state;
@@ -71,7 +70,8 @@ final class Invocations {
         table.set(ticket, InvocationTable.PRIORITY, NORMAL_PRIORITY);
         table.set(ticket, InvocationTable.ZONE, Limits.ANY_ZONE);
         state.lending.tickets.addLast(borrower, ticket);
-        state.borrowers.add(borrower, BorrowerTable.TICKETS, 1);
+        core.poolQueue.beforeTicket(borrower);
+        state.pools.countTicket(borrower, 1);
         core.observer.arrived(ticket);
         enqueueLast(ticket);
     }
@@ -566,7 +566,7 @@ final class Invocations {
         if (table.isTicket(invocation)) {
             final int borrower = table.get(invocation, InvocationTable.BORROWER);
             state.lending.tickets.remove(borrower, invocation);
-            state.borrowers.add(borrower, BorrowerTable.TICKETS, -1);
+            state.pools.countTicket(borrower, -1);
         }
         state.deadlines.cancel(DeadlineQueue.INVOCATION, invocation);
         table.free(invocation);

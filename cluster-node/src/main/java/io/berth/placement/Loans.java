@@ -14,6 +14,7 @@ import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.LoanTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.ServerTable;
+import io.berth.placement.state.TeamTable;
 import io.berth.placement.state.TenantTable;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.PassThrough;
@@ -66,14 +67,14 @@ final class Loans {
     boolean lendFor(final int ticket) {
         final int borrower = state.invocations.get(ticket, InvocationTable.BORROWER);
         final int function = functionOf(borrower);
-        final int server = core.serverSlots.chooseForLoan(function);
-        if (server == NONE) {
+        final int loan = core.serverSlots.chooseLoan(borrower);
+        if (loan == NONE) {
             if (core.epochs.settlingNs() > 0) {
                 core.scheduler.wakeAt(function, state.nowNs() + core.epochs.settlingNs());
             }
             return false;
         }
-        final int loan = loanOf(borrower, server);
+        core.poolQueue.beforeGrant(borrower, loans.get(loan, LoanTable.SERVER));
         grant(loan, 1);
         borrowers.add(borrower, BorrowerTable.TICKETS_GRANTED, 1);
         core.observer.lentFor(ticket);
@@ -86,23 +87,38 @@ final class Loans {
     int lendOnArrival(final int borrower, final int requests) {
         final int function = functionOf(borrower);
         final int most =
-                core.scheduler.isFirst(function)
-                        ? (int) Math.min(requests, core.limits.grantable(function))
+                core.scheduler.isFirst(function) && !awaitsAny(borrower)
+                        ? (int) Math.min(requests, grantable(borrower))
                         : 0;
         // Each server gets a share at once, so that thousands of slots take few steps.
         final int share = most > 1 ? 1 + (most - 1) / Math.max(1, core.servers.count(function)) : 1;
         int lent = 0;
         while (lent < most) {
-            final int server = core.serverSlots.chooseForLoan(function);
-            if (server == NONE) {
+            final int loan = core.serverSlots.chooseLoan(borrower);
+            if (loan == NONE) {
                 break;
             }
-            final int slots = Math.min(servers.room(server), Math.min(share, most - lent));
-            grant(loanOf(borrower, server), slots);
+            final int slots =
+                    Math.min(
+                            servers.room(loans.get(loan, LoanTable.SERVER)),
+                            Math.min(share, most - lent));
+            grant(loan, slots);
             lent += slots;
         }
         borrowers.add(borrower, BorrowerTable.TICKETS_GRANTED, lent);
         return lent;
+    }
+
+    private boolean awaitsAny(final int borrower) {
+        int loan = lending.loans.first(borrower);
+        while (loan != NONE && loans.awaited(loan) == 0) {
+            loan = lending.loans.next(loan);
+        }
+        return loan != NONE;
+    }
+
+    private long grantable(final int borrower) {
+        return Math.min(core.limits.grantable(functionOf(borrower)), core.poolQueue.room(borrower));
     }
 
     /** Brings a loan towards the number of slots that its borrower would like to hold. */
@@ -112,11 +128,9 @@ final class Loans {
         final int function = functionOf(borrower);
         final int missing = wanted - loans.held(loan);
         final boolean mayGet =
-                missing > 0
-                        && core.serverSlots.isLendable(server)
-                        && core.scheduler.isFirst(function);
+                missing > 0 && core.serverSlots.mayLend(loan) && core.scheduler.isFirst(function);
         if (mayGet && (isNeeded || keeps(borrower))) {
-            final long grantable = core.limits.grantable(function);
+            final long grantable = grantable(borrower);
             // The last quarter stays free for requests, so that they need no recall.
             final long most =
                     isNeeded
@@ -147,6 +161,7 @@ final class Loans {
             loans.add(loan, LoanTable.GRANTED, slots);
             loans.set(loan, LoanTable.CHANGED, 1);
             lending.count(loan, slots);
+            state.pools.countHeld(loans.get(loan, LoanTable.BORROWER), slots);
             core.limits.changeInFlight(servers.get(server, ServerTable.FUNCTION), slots);
             core.servers.lent(server);
         }
@@ -179,6 +194,7 @@ final class Loans {
         core.steps.take(1);
         loans.add(loan, LoanTable.RETURNED, slots);
         lending.count(loan, -slots);
+        state.pools.countHeld(loans.get(loan, LoanTable.BORROWER), -slots);
         core.sandboxes.countReleased(functionOf(loans.get(loan, LoanTable.BORROWER)), slots);
     }
 
@@ -227,9 +243,7 @@ final class Loans {
             final int loan = loanOf(one, server);
             final boolean isDue =
                     isRecalled && recallUpTo(loan, loans.get(loan, LoanTable.GRANTED));
-            if (isDue
-                    || hasNewSettings
-                    || loans.get(loan, LoanTable.TOLD_SLOTS) != slotsOf(server)) {
+            if (isDue || hasNewSettings || loans.get(loan, LoanTable.TOLD_SLOTS) != slotsOf(loan)) {
                 tell(loan, false, hasNewSettings);
             }
         }
@@ -257,14 +271,18 @@ final class Loans {
         return isMore;
     }
 
-    /** Recalls all slots of a function that is no longer lent, or that is beyond a limit. */
+    /** Recalls all slots of a function that is no longer lent, and of borrowers beyond a limit. */
     void endUnwanted(final int function) {
-        if (lending.first(function) == NONE
-                || whyNotLent(function) == RejectReason.NONE && !core.limits.isExceeded(function)) {
+        if (lending.first(function) == NONE) {
             return;
         }
+        final boolean isOver =
+                whyNotLent(function) != RejectReason.NONE || core.limits.isExceeded(function);
         for (int one = lending.first(function); one != NONE; one = lending.next(one)) {
-            for (int loan = lending.loans.first(one);
+            for (int loan =
+                            isOver || core.poolQueue.room(one) < 0
+                                    ? lending.loans.first(one)
+                                    : NONE;
                     loan != NONE;
                     loan = lending.loans.next(loan)) {
                 if (recallUpTo(loan, loans.get(loan, LoanTable.GRANTED))) {
@@ -367,7 +385,7 @@ final class Loans {
 
     // ---- messages
 
-    private long leaseNs() {
+    long leaseNs() {
         return state.settings.leaseNs() + state.cell.get(ClusterTable.LEASE_EXTRA_NS);
     }
 
@@ -425,20 +443,22 @@ final class Loans {
     private void tell(final int loan, final boolean mayRetry, final boolean isDescribed) {
         final int server = loans.get(loan, LoanTable.SERVER);
         loans.set(loan, LoanTable.CHANGED, 0);
-        loans.set(loan, LoanTable.TOLD_SLOTS, slotsOf(server));
+        loans.set(loan, LoanTable.TOLD_SLOTS, slotsOf(loan));
         if (address(loans.get(loan, LoanTable.BORROWER))) {
             message.serverId = state.serverId(server);
             message.granted = loans.get(loan, LoanTable.GRANTED);
             message.due = loans.get(loan, LoanTable.DUE);
-            message.slots = slotsOf(server);
+            message.slots = slotsOf(loan);
+            message.weight = servers.weight(server);
             message.mayRetry = mayRetry;
             message.code = isDescribed ? servers.code(server) : "";
             core.output.send(message);
         }
     }
 
-    private int slotsOf(final int server) {
-        return servers.isServing(server) ? servers.slots(server) : 0;
+    private int slotsOf(final int loan) {
+        final int server = loans.get(loan, LoanTable.SERVER);
+        return servers.isServing(server) && lending.hasModel(loan) ? servers.slots(server) : 0;
     }
 
     /** Tells the borrower of no loan, but why tickets were refused, or else what they wait for. */
@@ -447,13 +467,26 @@ final class Loans {
         if (address(borrower)) {
             message.reason = refusal;
             message.cause =
-                    message.tickets == 0
-                            ? RejectReason.NONE
-                            : core.waitReason.causeForObservers(function);
+                    message.tickets == 0 ? RejectReason.NONE : core.poolQueue.causeOf(borrower);
             final RejectReason limit = refusal == RejectReason.NONE ? message.cause : refusal;
             message.limitCurrent = core.waitReason.currentOf(function, limit);
             message.limitAllowed = core.waitReason.allowedOf(function, limit);
+            stateOwnLimit(borrower, limit);
             core.output.send(message);
+        }
+    }
+
+    /** Replaces the function's figures with those of the borrower's team or model. */
+    private void stateOwnLimit(final int borrower, final RejectReason limit) {
+        final int team = borrowers.get(borrower, BorrowerTable.TEAM);
+        final String model = borrowers.get(borrower, BorrowerTable.MODEL);
+        if (limit == RejectReason.TEAM_CONCURRENCY) {
+            message.limitCurrent = state.teams.get(team, TeamTable.HELD);
+            message.limitAllowed = state.teams.get(team, TeamTable.SLOTS);
+        } else if (limit == RejectReason.QUEUE_FULL && team != NONE) {
+            message.limitCurrent = state.teams.get(team, TeamTable.TICKETS);
+        } else if (limit == RejectReason.NO_SERVER && !model.isEmpty()) {
+            message.limitCurrent = core.servers.slotsWith(functionOf(borrower), model);
         }
     }
 
@@ -493,6 +526,7 @@ final class Loans {
         message.granted = 0;
         message.due = 0;
         message.slots = 0;
+        message.weight = 0;
         message.limitCurrent = 0;
         message.limitAllowed = 0;
         message.reason = RejectReason.NONE;

@@ -259,29 +259,36 @@ public final class Operators {
     }
 
     private RejectReason replaceDocument(final SetTenantDocument request) {
-        final String document = request.document();
-        if (!state.level.has(LevelRule.TENANT_DOCUMENTS)) {
-            return RejectReason.UNSUPPORTED_VERSION;
-        }
-        // The table uses a digest of zeros for "no document".
-        if (!Limits.isName(request.tenant(), Limits.MAX_NAME_BYTES)
-                || !document.isEmpty()
-                        && (!Limits.isSha256(document) || document.equals(ZERO_DIGEST))) {
-            return RejectReason.INVALID_ARGUMENT;
-        }
-        final String current = documentOf(request.tenant());
-        if (current.equals(document)) {
-            return RejectReason.NONE; // a resend of the last change
-        }
-        if (!current.equals(request.expected())) {
-            return RejectReason.ALREADY_EXISTS;
+        final RejectReason reason =
+                whyNotReplace(request.tenant(), request.expected(), request.document());
+        // A resend of the last change finds its own document.
+        if (reason != RejectReason.NONE
+                || documentOf(request.tenant()).equals(request.document())) {
+            return reason;
         }
         final int tenant = core.functionService.tenantOrNew(request.tenant());
         if (tenant == NONE) {
             return RejectReason.TOO_MANY_TENANTS;
         }
-        state.tenants.setDocument(tenant, document);
+        state.tenants.setDocument(tenant, request.document());
         return RejectReason.NONE;
+    }
+
+    /** Returns why the tenant cannot get this document in place of the expected one, or NONE. */
+    RejectReason whyNotReplace(final String tenant, final String expected, final String document) {
+        if (!state.level.has(LevelRule.TENANT_DOCUMENTS)) {
+            return RejectReason.UNSUPPORTED_VERSION;
+        }
+        // The table uses a digest of zeros for "no document".
+        if (!Limits.isName(tenant, Limits.MAX_NAME_BYTES)
+                || !document.isEmpty()
+                        && (!Limits.isSha256(document) || document.equals(ZERO_DIGEST))) {
+            return RejectReason.INVALID_ARGUMENT;
+        }
+        final String current = documentOf(tenant);
+        return current.equals(document) || current.equals(expected)
+                ? RejectReason.NONE
+                : RejectReason.ALREADY_EXISTS;
     }
 
     public void describeTenantDocument(

@@ -59,6 +59,8 @@ public final class PlacementCore {
     final ServerSlots serverSlots = new ServerSlots(this);
     final Loans loans = new Loans(this);
     public final Borrowers borrowers = new Borrowers(this);
+    public final Pools pools = new Pools(this);
+    public final PoolQueue poolQueue = new PoolQueue(this);
     final HomeRequests homes = new HomeRequests(this);
     final Partitions partitions = new Partitions(this);
     public PlacementObserver observer = PlacementObserver.NONE;

@@ -416,8 +416,15 @@ final class QueueScheduler {
                 && !mayTakeCapacity(function, isItsTurn);
     }
 
-    /** Returns the next call of the highest priority: the oldest, or the newest if standing. */
+    /**
+     * Returns a pool's choice, or else the oldest call of the highest priority, or the newest if
+     * standing.
+     */
     int head(final int function) {
+        final int chosen = core.poolQueue.decides(function) ? core.poolQueue.next(function) : NONE;
+        if (chosen != NONE) {
+            return chosen;
+        }
         final boolean isStanding = isStanding(function);
         for (int priority = 0; priority < PlacementState.PRIORITIES; priority++) {
             final IndexList queue = state.queues[priority];

@@ -213,6 +213,9 @@ public final class RequestHandler {
                     request.functionId,
                     0,
                     request.hasTenantId() ? 0 : 1);
+        } else if (state.pools.isShared(function)) {
+            core.responses.reject(
+                    client, slot, RejectReason.POOL_IS_SHARED, 0, request.functionId, 0, 0);
         } else if (core.limits.isDisabled(function)) {
             rejectAtLimit(client, slot, function, RejectReason.FUNCTION_DISABLED, 0, 0);
         } else if (request.payloadLength > state.settings.maxPayloadLength()) {

@@ -407,13 +407,12 @@ public final class Sandboxes {
         } else if (current == BUSY && table.get(sandbox, SandboxTable.RETIRING) == 1) {
             stop(sandbox);
         } else if (current == LOST) {
-            releaseLost(sandbox);
+            releaseLost(sandbox, core.outages.strandedUntilNs(sandbox));
         }
     }
 
     /** Releases the slots of a lost sandbox in which nothing can run any more. */
-    private void releaseLost(final int sandbox) {
-        final long strandedUntilNs = core.outages.strandedUntilNs(sandbox);
+    void releaseLost(final int sandbox, final long strandedUntilNs) {
         for (int slot = state.slots.first(sandbox); slot != NONE; slot = state.slots.next(slot)) {
             if (!state.slots.isStanding(slot) || state.nowNs() >= strandedUntilNs) {
                 releaseSlot(slot);

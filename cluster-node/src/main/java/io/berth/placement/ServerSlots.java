@@ -2,9 +2,12 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.placement.state.BorrowerTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.IndexList;
+import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.Limits;
+import io.berth.placement.state.LoanTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.Seats;
@@ -53,12 +56,19 @@ final class ServerSlots {
     }
 
     private boolean isBefore(final int server, final int other) {
-        final int difference =
-                load(server) * servers.slots(other) - load(other) * servers.slots(server);
+        long difference = load(server) * capacity(other) - load(other) * capacity(server);
+        if (difference == 0) {
+            difference =
+                    servers.get(server, ServerTable.TURN) - servers.get(other, ServerTable.TURN);
+        }
         return difference < 0
                 || difference == 0
                         && servers.get(server, ServerTable.LAST_TOKEN)
                                 < servers.get(other, ServerTable.LAST_TOKEN);
+    }
+
+    private long capacity(final int server) {
+        return (long) servers.slots(server) * servers.weight(server);
     }
 
     /** Returns an idle seat of the server, preferably on the client's own worker, or -1. */
@@ -96,23 +106,78 @@ final class ServerSlots {
         return servers.isServing(server) && core.epochs.settlingNs() == 0;
     }
 
-    /** Returns the server with a free slot that has the lowest share of taken ones, or -1. */
-    int chooseForLoan(final int function) {
-        if (core.loans.whyNotLent(function) != RejectReason.NONE) {
-            return NONE;
-        }
-        final int best = leastLoaded(function, false);
-        final int seated = best == NONE ? NONE : leastLoadedWithoutRoom(function);
-        if (seated != NONE && isBefore(seated, best)) {
+    /**
+     * Returns the loan that the borrower's next ticket adds to, or -1 if it can use no free slot.
+     */
+    int chooseLoan(final int borrower) {
+        final int best = mayBorrow(borrower) ? lendableLoan(borrower) : NONE;
+        final int seated =
+                best == NONE || state.loans.awaited(best) > 0 ? NONE : serverWithoutRoom(borrower);
+        if (seated != NONE && isBefore(seated, serverOf(best))) {
             // Otherwise a server whose only slot is an idle seat would never get its turn.
             yieldUnusedSeat(seated);
         }
         return best;
     }
 
-    boolean hasLendableSlot(final int function) {
-        return core.loans.whyNotLent(function) == RejectReason.NONE
-                && leastLoaded(function, false) != NONE;
+    boolean hasLendableSlot(final int borrower) {
+        return mayBorrow(borrower) && lendableLoan(borrower) != NONE;
+    }
+
+    private boolean mayBorrow(final int borrower) {
+        return core.loans.whyNotLent(state.borrowers.get(borrower, BorrowerTable.FUNCTION))
+                        == RejectReason.NONE
+                && core.poolQueue.room(borrower) > 0;
+    }
+
+    /**
+     * Returns the borrower's loan of the best server with a free slot, whatever its limits, or -1.
+     */
+    int lendableLoan(final int borrower) {
+        return bestLoan(borrower, true);
+    }
+
+    /** Returns the best server for the borrower that has an idle seat but no free slot, or -1. */
+    private int serverWithoutRoom(final int borrower) {
+        final int loan = bestLoan(borrower, false);
+        return loan == NONE ? NONE : serverOf(loan);
+    }
+
+    /**
+     * A server that a request waits for comes first, and then the one with the lowest share of
+     * taken slots.
+     */
+    private int bestLoan(final int borrower, final boolean hasRoom) {
+        final IndexList loans = state.lending.loans;
+        int best = NONE;
+        long awaited = 0;
+        for (int loan = loans.first(borrower); loan != NONE; loan = loans.next(loan)) {
+            core.steps.takeNodes(1);
+            final int server = serverOf(loan);
+            final boolean fits =
+                    (hasRoom
+                                    ? servers.room(server) > 0
+                                    : servers.room(server) <= 0
+                                            && servers.get(server, ServerTable.IDLE) > 0)
+                            && mayLend(loan);
+            if (fits && state.loans.awaited(loan) > 0) {
+                return loan;
+            }
+            awaited += state.loans.awaited(loan);
+            best = fits && (best == NONE || isBefore(server, serverOf(best))) ? loan : best;
+        }
+        return awaited == 0 || awaited < state.borrowers.get(borrower, BorrowerTable.TICKETS)
+                ? best
+                : NONE;
+    }
+
+    /** Returns whether the loan's server is lent, and has its borrower's model. */
+    boolean mayLend(final int loan) {
+        return isLendable(serverOf(loan)) && state.lending.hasModel(loan);
+    }
+
+    private int serverOf(final int loan) {
+        return state.loans.get(loan, LoanTable.SERVER);
     }
 
     private int leastLoaded(final int function, final boolean isForSeat) {
@@ -133,20 +198,6 @@ final class ServerSlots {
                 && servers.get(server, ServerTable.SEATED) < ServerLimits.SEATS;
     }
 
-    /** Returns the least loaded server that has an idle seat but no free slot, or -1. */
-    private int leastLoadedWithoutRoom(final int function) {
-        int best = NONE;
-        for (int one = seats.firstServer(function); one != NONE; one = seats.nextServer(one)) {
-            if (servers.room(one) <= 0
-                    && servers.get(one, ServerTable.IDLE) > 0
-                    && isLendable(one)
-                    && (best == NONE || isBefore(one, best))) {
-                best = one;
-            }
-        }
-        return best;
-    }
-
     // ---- moving slots
 
     /**
@@ -155,6 +206,14 @@ final class ServerSlots {
      */
     void supply(final int function) {
         if (!core.servers.hasPoolQueue(function)) {
+            return;
+        }
+        if (core.poolQueue.decides(function)) {
+            for (int one = state.lending.first(function);
+                    one != NONE;
+                    one = state.lending.next(one)) {
+                yieldSeatsTo(one, core.limits.grantable(function));
+            }
             return;
         }
         final FunctionTable functions = state.functions;
@@ -172,13 +231,34 @@ final class ServerSlots {
                         state.invocations.isTicket(waiting)
                                 ? core.loans.lendFor(waiting)
                                         || stopping-- > 0
-                                        || yieldSeat(leastLoadedWithoutRoom(function))
+                                        || yieldSeat(
+                                                serverWithoutRoom(
+                                                        state.invocations.get(
+                                                                waiting, InvocationTable.BORROWER)))
                                 : starting-- > 0 || addSeat(function);
                 if (!isSupplied && leastLoaded(function, false) == NONE) {
                     return;
                 }
                 waiting = next;
             }
+        }
+    }
+
+    private void yieldSeatsTo(final int borrower, final long grantable) {
+        long missing =
+                Math.min(
+                        Math.min(MAX_SUPPLIED, grantable),
+                        Math.min(
+                                core.poolQueue.room(borrower),
+                                state.borrowers.get(borrower, BorrowerTable.TICKETS)));
+        final IndexList loans = state.lending.loans;
+        for (int loan = loans.first(borrower);
+                loan != NONE && missing > 0;
+                loan = loans.next(loan)) {
+            missing -= mayLend(loan) ? stopping(serverOf(loan)) : 0;
+        }
+        while (missing > 0 && yieldSeat(serverWithoutRoom(borrower))) {
+            missing--;
         }
     }
 

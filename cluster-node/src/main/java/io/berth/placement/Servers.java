@@ -4,6 +4,7 @@ import static io.berth.placement.state.RecordTable.NONE;
 
 import io.berth.placement.message.ServerRequests.ChangeServer;
 import io.berth.placement.message.ServerRequests.OfferServer;
+import io.berth.placement.state.DeploymentTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
@@ -16,6 +17,7 @@ import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.ServerAction;
 import io.berth.schemas.protocol.WorkerState;
 import io.berth.wire.ServerLimits;
+import java.util.List;
 
 /**
  * Keeps the servers of functions, their health and their seats (rule 72). A seat counts in every
@@ -75,14 +77,24 @@ public final class Servers {
         if (change.action() == ServerAction.ATTACH) {
             return attach(function, change);
         }
+        if (change.action() == ServerAction.ATTACH_ADDRESS) {
+            return core.pools.attachAddress(
+                    function, change.address(), find(function, change.options()));
+        }
+        if (change.action() == ServerAction.RELEASE) {
+            return release(function);
+        }
         final int server = find(function, change.address());
         if (server == NONE) {
             return RejectReason.NO_SERVER;
         }
+        if (servers.isName(server) && change.action() != ServerAction.DETACH) {
+            return RejectReason.INVALID_ARGUMENT;
+        }
         switch (change.action()) {
             case DRAIN -> servers.set(server, ServerTable.DRAINED, 1);
             case UNDRAIN -> servers.set(server, ServerTable.DRAINED, 0);
-            case DETACH -> servers.set(server, ServerTable.DETACHED, 1);
+            case DETACH -> detachWithAddresses(function, server);
             default -> {
                 return RejectReason.INVALID_ARGUMENT;
             }
@@ -93,9 +105,51 @@ public final class Servers {
         return RejectReason.NONE;
     }
 
+    private void detachWithAddresses(final int function, final int server) {
+        servers.set(server, ServerTable.DETACHED, 1);
+        for (int one = seats.firstServer(function); one != NONE; one = seats.nextServer(one)) {
+            if (one != server
+                    && servers.get(one, ServerTable.DNS_NAME)
+                            .equals(servers.get(server, ServerTable.ADDRESS))) {
+                detach(one);
+            }
+        }
+        core.pools.compareModels(function);
+    }
+
+    /** Takes a server out of service at once, and leaves its seats to the function's timer. */
+    void detach(final int server) {
+        servers.set(server, ServerTable.DETACHED, 1);
+        servers.set(server, ServerTable.RESTS_UNTIL_NS, 0);
+        review(server);
+    }
+
+    /**
+     * Frees the slots of dead workers and silent front ends, on an operator's word that they are
+     * idle.
+     */
+    private RejectReason release(final int function) {
+        core.borrowers.endSilent(function);
+        for (int one = seats.firstServer(function); one != NONE; one = seats.nextServer(one)) {
+            for (int number = 0; number < ServerLimits.SEATS; number++) {
+                final int seat = seats.at(one, number);
+                if (seat != NONE
+                        && state.sandboxes.get(seat, SandboxTable.STATE) == SandboxTable.LOST) {
+                    core.sandboxes.releaseLost(seat, state.nowNs());
+                }
+            }
+        }
+        return RejectReason.NONE;
+    }
+
+    static boolean isAddress(final String address) {
+        return Limits.isName(address, ServerLimits.ADDRESS_BYTES) && address.indexOf(' ') < 0;
+    }
+
     private RejectReason attach(final int function, final ChangeServer change) {
-        if (!Limits.isName(change.address(), ServerLimits.ADDRESS_BYTES)
-                || change.address().indexOf(' ') >= 0
+        final int known = find(function, change.address());
+        if (!isAddress(change.address())
+                || known != NONE && !servers.get(known, ServerTable.DNS_NAME).isEmpty()
                 || Limits.utf8Length(change.check()) > ServerLimits.CHECK_BYTES
                 || Limits.utf8Length(change.options()) > ServerLimits.OPTIONS_BYTES) {
             return RejectReason.INVALID_ARGUMENT;
@@ -106,18 +160,23 @@ public final class Servers {
             return reason;
         }
         servers.set(server, ServerTable.RESTS_UNTIL_NS, 0);
-        final String check =
+        setCheck(
+                server,
                 change.options().isEmpty()
                         ? change.check()
-                        : change.check() + ' ' + change.options();
+                        : change.check() + ' ' + change.options());
+        core.pools.compareModels(function);
+        tend(server, function);
+        return reason;
+    }
+
+    void setCheck(final int server, final String check) {
         if (!servers.get(server, ServerTable.CHECK).equals(check)) {
             // Only the command that starts a seat tells its worker these settings.
             servers.set(server, ServerTable.CHECK, check);
             dismissAll(server);
             core.loans.follow(server, true);
         }
-        tend(server, function);
-        return reason;
     }
 
     /** Applies an offer. One that cannot be taken is dropped, because its worker repeats it. */
@@ -140,7 +199,7 @@ public final class Servers {
     }
 
     /** Creates or resizes a server. {@code offeredBy} is a worker's ID, or 0 for an operator. */
-    private RejectReason put(
+    RejectReason put(
             final int function, final String address, final int slots, final long offeredBy) {
         final int offered = offeredBy == 0 ? 0 : 1;
         final int known = find(function, address);
@@ -168,7 +227,7 @@ public final class Servers {
         return RejectReason.NONE;
     }
 
-    private int find(final int function, final String address) {
+    int find(final int function, final String address) {
         int server = seats.firstServer(function);
         while (server != NONE && !servers.get(server, ServerTable.ADDRESS).equals(address)) {
             server = seats.nextServer(server);
@@ -188,6 +247,7 @@ public final class Servers {
 
     /** Detaches the servers of a function that is being deleted. */
     void detachAll(final int function) {
+        core.pools.replaceTeams(function, List.of());
         for (int one = seats.firstServer(function); one != NONE; one = seats.nextServer(one)) {
             servers.set(one, ServerTable.DETACHED, 1);
             review(one);
@@ -285,7 +345,7 @@ public final class Servers {
 
     /** Notes a grant of a seat. A server whose seats are all busy gets more ahead of need. */
     void granted(final int server, final long token) {
-        servers.set(server, ServerTable.LAST_TOKEN, token);
+        takeTurn(server, token);
         if (seats.isOnDemand(server)
                 && servers.get(server, ServerTable.IDLE) == 0
                 && servers.room(server) > 0
@@ -295,7 +355,23 @@ public final class Servers {
     }
 
     void lent(final int server) {
-        servers.set(server, ServerTable.LAST_TOKEN, core.invocations.nextToken());
+        takeTurn(server, core.invocations.nextToken());
+    }
+
+    /** A server that was busy for a while gets no turns in return. */
+    private void takeTurn(final int server, final long token) {
+        servers.set(server, ServerTable.LAST_TOKEN, token);
+        final int function = servers.get(server, ServerTable.FUNCTION);
+        if (state.pools.isPool(function)) {
+            final int pool = state.versions.deployment(function);
+            final long turn =
+                    Math.max(
+                            servers.get(server, ServerTable.TURN),
+                            state.deployments.get(pool, DeploymentTable.SERVER_TURN));
+            state.deployments.set(pool, DeploymentTable.SERVER_TURN, turn);
+            servers.set(
+                    server, ServerTable.TURN, turn + ServerLimits.ROUND / servers.weight(server));
+        }
     }
 
     /**
@@ -620,20 +696,33 @@ public final class Servers {
         }
     }
 
-    /** Returns whether another server of the function works, optionally a checked one. */
+    /** Returns whether another server with the same models works, optionally a checked one. */
     private boolean hasSubstitute(final int server, final boolean isChecked) {
+        final String models = servers.get(server, ServerTable.MODELS);
         for (int one = state.seats.firstServer(servers.get(server, ServerTable.FUNCTION));
                 one != NONE;
                 one = state.seats.nextServer(one)) {
             core.steps.takeNodes(1);
             if (one != server
                     && works(one)
+                    && hasAll(one, models)
                     && (!isChecked
                             || readySeats(one) + servers.get(one, ServerTable.CHECKED) > 0)) {
                 return true;
             }
         }
         return false;
+    }
+
+    private boolean hasAll(final int server, final String models) {
+        boolean hasAll = !models.isEmpty() || servers.get(server, ServerTable.MODELS).isEmpty();
+        for (int at = 0; hasAll && at < models.length(); ) {
+            final int space = models.indexOf(' ', at);
+            final int end = space < 0 ? models.length() : space;
+            hasAll = servers.hasModel(server, models, at, end - at);
+            at = end + 1;
+        }
+        return hasAll;
     }
 
     private boolean works(final int server) {
@@ -670,6 +759,19 @@ public final class Servers {
     /** Returns whether a server has a call, or is not known to fail. */
     boolean mayServe(final int function) {
         return servingSlots(function) + slotsInService(function, true) > 0;
+    }
+
+    /** Returns the slots of the model's servers that are in service, and not known to fail. */
+    int slotsWith(final int function, final String model) {
+        int slots = 0;
+        for (int one = seats.firstServer(function); one != NONE; one = seats.nextServer(one)) {
+            if (servers.isWanted(one)
+                    && servers.get(one, ServerTable.FAILING) == 0
+                    && servers.hasModel(one, model)) {
+                slots += servers.slots(one);
+            }
+        }
+        return slots;
     }
 
     /** Returns the number of slots that can take a call or have one. */

@@ -57,7 +57,8 @@ final class WorkConservation {
             return null;
         }
         if (state.invocations.isTicket(head)) {
-            return core.serverSlots.hasLendableSlot(function)
+            return core.serverSlots.hasLendableSlot(
+                            state.invocations.get(head, InvocationTable.BORROWER))
                     ? "its first ticket waits though a slot is free"
                     : null;
         }

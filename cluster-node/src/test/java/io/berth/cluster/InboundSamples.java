@@ -232,7 +232,7 @@ final class InboundSamples {
                 .serverId(5)
                 .returned(6)
                 .wanted(7);
-        return borrow.tenant("acme").name("f");
+        return borrow.tenant("acme").name("f").team("chat").model("alpha");
     }
 
     private static void bookings(final Map<String, byte[]> samples) {

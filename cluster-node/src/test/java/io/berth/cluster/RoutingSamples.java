@@ -3,6 +3,7 @@ package io.berth.cluster;
 import static io.berth.cluster.InboundSamples.buffer;
 import static io.berth.cluster.InboundSamples.bytes;
 
+import io.berth.schemas.protocol.ApplyPoolEncoder;
 import io.berth.schemas.protocol.ChangeServerEncoder;
 import io.berth.schemas.protocol.InvokeWithEncoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
@@ -29,6 +30,22 @@ final class RoutingSamples {
                                 .address("http://a:80")
                                 .check("/up")
                                 .options("cancel")));
+        final ApplyPoolEncoder pool =
+                new ApplyPoolEncoder()
+                        .wrapAndApplyHeader(buffer(), 0, header)
+                        .correlationId(1)
+                        .timeoutNs(2)
+                        .reservedConcurrency(3)
+                        .maxQueued(4);
+        pool.serversCount(1)
+                .next()
+                .slots(5)
+                .weight((short) 6)
+                .address("http://a:80")
+                .check("/up")
+                .models("alpha");
+        pool.teamsCount(1).next().slots(7).weight((short) 8).priority((short) 1).name("chat");
+        samples.put("applyPool", bytes(pool.tenant("t").name("f").expected("").document("")));
         samples.put(
                 "offerServer",
                 bytes(

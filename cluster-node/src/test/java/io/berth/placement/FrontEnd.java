@@ -13,6 +13,11 @@ final class FrontEnd {
     Cell.Client client;
     boolean mayWait = true;
     int waiting;
+    String team = "";
+    String model = "";
+
+    /** The server that its waiting requests insist on, or 0. */
+    long home;
 
     private final RoutedCell routed;
     private final long handle;
@@ -71,6 +76,18 @@ final class FrontEnd {
         return last().reason;
     }
 
+    /** Returns how many slots it holds of the server at this index. */
+    long heldOf(final int server) {
+        last();
+        final long id = routed.state().serverId(server);
+        return loans.containsKey(id) ? loans.get(id).granted - returned.getOrDefault(id, 0L) : 0;
+    }
+
+    void giveBackOneOf(final int server) {
+        returned.merge(routed.state().serverId(server), 1L, Long::sum);
+        send(next());
+    }
+
     /** Returns slots of the first server. */
     void giveBack(final long slots) {
         returned.merge(loan().serverId, slots, Long::sum);
@@ -106,10 +123,14 @@ final class FrontEnd {
         message.mayWait = mayWait;
         message.tenant = "acme";
         message.name = "f";
+        message.team = team;
+        message.model = model;
         for (final long serverId : loans.keySet()) {
             final Borrow.Entry entry = message.loans[message.count++];
             entry.serverId = serverId;
             entry.returned = returned.getOrDefault(serverId, 0L);
+            entry.awaitedUpTo =
+                    serverId == home ? loans.get(serverId).granted + message.waiting : 0;
         }
         return message;
     }

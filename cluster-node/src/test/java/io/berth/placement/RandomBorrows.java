@@ -9,6 +9,7 @@ import io.berth.placement.state.ClientTable;
 import io.berth.placement.state.LoanTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.schemas.protocol.ServerReport;
+import java.util.List;
 import java.util.Random;
 
 /** Makes Borrow messages that mostly fit the state, and sometimes have absurd numbers. */
@@ -35,7 +36,9 @@ final class RandomBorrows {
         }
         message.tenant = "t" + random.nextInt(4);
         message.name = random.nextInt(8) == 0 ? "f" + random.nextInt(4) : "f0";
-        message.handle = random.nextInt(2);
+        message.handle = random.nextInt(3);
+        message.team = List.of("", "a", "a", "b").get(random.nextInt(4));
+        message.model = List.of("", "x", "y", "*").get(random.nextInt(4));
         message.stamp = near(1, random);
         message.waiting = random.nextInt(40) == 0 ? Integer.MAX_VALUE : random.nextInt(4);
         message.wantsResponse = random.nextBoolean();
@@ -72,6 +75,10 @@ final class RandomBorrows {
             entry.busy = (int) near(0, random) & 0xFFFF;
             entry.wanted = (int) near(0, random) & 0xFFFF;
             entry.isNeeded = random.nextInt(4) == 0;
+            entry.awaitedUpTo =
+                    random.nextInt(4) == 0
+                            ? near(state.loans.get(loan, LoanTable.GRANTED), random)
+                            : 0;
             if (random.nextInt(20) == 0) {
                 entry.report = ServerReport.get((short) random.nextInt(4));
             }

@@ -9,6 +9,7 @@ import io.berth.placement.message.ClientRequests.Invoke;
 import io.berth.placement.message.IngressMessage;
 import io.berth.placement.message.OperatorRequests.CreateFunction;
 import io.berth.placement.message.OperatorRequests.InitialiseCell;
+import io.berth.placement.message.ServerRequests.ApplyPool;
 import io.berth.placement.message.ServerRequests.ChangeServer;
 import io.berth.placement.message.ServerRequests.OfferServer;
 import io.berth.placement.message.VersionMessages.DeployFunction;
@@ -22,11 +23,13 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.ServerAction;
 import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.wire.PassThrough;
+import io.berth.wire.PoolSettings;
 import io.berth.wire.ServerLimits;
 import io.berth.wire.SplitMix;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /**
  * Gives the functions and requests of {@link RandomCommands} servers, homes and tenant IDs, the
@@ -41,6 +44,8 @@ final class RandomRouting {
                     ServerAction.DRAIN,
                     ServerAction.UNDRAIN,
                     ServerAction.DETACH,
+                    ServerAction.ATTACH_ADDRESS,
+                    ServerAction.RELEASE,
                     ServerAction.NONE);
 
     int seatsGranted;
@@ -150,19 +155,21 @@ final class RandomRouting {
         final String tenant = "t" + random.nextInt(4);
         final String function = "f" + random.nextInt(3);
         final int worker = random.nextInt(6);
+        if (random.nextInt(8) == 0) {
+            return new ApplyPool(ADMIN, 1, anyPool(random), tenant, "f0", "", "");
+        }
         if (!state.workers.isLive(worker) || random.nextInt(4) == 0) {
+            final ServerAction action = ACTIONS.get(random.nextInt(ACTIONS.size()));
             return new ChangeServer(
                     ADMIN,
                     1,
-                    ACTIONS.get(random.nextInt(ACTIONS.size())),
+                    action,
                     random.nextInt(random.nextBoolean() ? 3 : 9),
                     tenant,
                     function,
                     random.nextBoolean() ? "http://a:80" : "w1",
                     random.nextInt(5) == 0 ? "/up" : "",
-                    state.level.isAtLeast(ServerLimits.POOL_LEVEL) && function.length() % 2 == 0
-                            ? "host"
-                            : "");
+                    action == ServerAction.ATTACH_ADDRESS ? "http://b:80" : "host");
         }
         return new OfferServer(
                 state.workers.get(worker, WorkerTable.SESSION_ID),
@@ -171,6 +178,40 @@ final class RandomRouting {
                 random.nextInt(3),
                 tenant,
                 random.nextInt(4) > 0 ? "" : function);
+    }
+
+    /** Half of the pools have neither teams nor models, so that calls are placed too. */
+    private static PoolSettings anyPool(final Random random) {
+        final boolean isShared = random.nextBoolean();
+        return new PoolSettings(
+                60_000_000_000L,
+                random.nextInt(4) == 0 ? 2 : FunctionSettings.NONE_RESERVED,
+                8,
+                Stream.of("http://a:80", "http://b:80", "http://c:80")
+                        .filter(any -> random.nextInt(4) > 0)
+                        .map(
+                                url ->
+                                        new PoolSettings.Server(
+                                                url,
+                                                "",
+                                                1 + random.nextInt(3),
+                                                1 + random.nextInt(3),
+                                                isShared
+                                                        ? List.of("x", "y", "x y")
+                                                                .get(random.nextInt(3))
+                                                        : "",
+                                                random.nextInt(6) == 0))
+                        .toList(),
+                Stream.of("a", "b")
+                        .filter(any -> isShared && random.nextInt(4) > 0)
+                        .map(
+                                name ->
+                                        new PoolSettings.Team(
+                                                name,
+                                                random.nextInt(3),
+                                                1 + random.nextInt(3),
+                                                random.nextInt(3)))
+                        .toList());
     }
 
     /** Only seats report errors, in place of some events that need a run or a booking. */

@@ -6,6 +6,9 @@ package io.berth.wire;
  * <p>The payload is {@link #MARK}, the method, a space and the target, a CRLF, the header lines, an
  * empty line and the body. The result is the status, a CRLF, the header lines, an empty line and
  * the body. Heads are in ISO 8859-1, and have no header that belongs to one connection.
+ *
+ * <p>An Invoke that names a path is {@link #MARK}, the path, a line feed and the payload. Its
+ * result is that of any Invoke.
  */
 public final class PassThrough {
     /** The code of a function whose servers take the requests of routes as HTTP, not as events. */
@@ -32,7 +35,12 @@ public final class PassThrough {
     private PassThrough() {}
 
     public static boolean isRequest(final byte[] payload) {
-        return payload.length > 0 && payload[0] == MARK;
+        return payload.length > 0 && payload[0] == MARK && !hasPath(payload);
+    }
+
+    /** Returns whether the payload is that of an Invoke which names a path. */
+    public static boolean hasPath(final byte[] payload) {
+        return payload.length > 1 && payload[0] == MARK && payload[1] == '/';
     }
 
     /** Returns the index after the empty line that ends a head, or -1 if there is none. */

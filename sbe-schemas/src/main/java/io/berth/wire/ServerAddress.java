@@ -1,10 +1,15 @@
 package io.berth.wire;
 
+import java.net.Inet4Address;
+import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Where and how an attached server is reached (rule 72). Two spellings of one URL give equal
@@ -124,6 +129,39 @@ public record ServerAddress(String url, String check, ServerOptions options) {
         } catch (final URISyntaxException malformed) {
             return null;
         }
+    }
+
+    /** Returns the server under the name that its certificate and the header Host have. */
+    public ServerAddress named() {
+        return options.name().isEmpty() ? this : new ServerAddress(options.name(), check);
+    }
+
+    /** Returns the URL with this address in place of its host. */
+    public String urlAt(final InetAddress address) {
+        final String text = address.getHostAddress();
+        return uri().getScheme()
+                + "://"
+                + (address instanceof Inet6Address ? '[' + text + ']' : text)
+                + ':'
+                + port()
+                + uri().getRawPath();
+    }
+
+    /**
+     * Returns the host's addresses of one family, because a machine often has one of each. It may
+     * block.
+     */
+    public List<InetAddress> resolve() throws UnknownHostException {
+        final List<InetAddress> all =
+                Stream.of(InetAddress.getAllByName(host())).distinct().toList();
+        final List<InetAddress> ofVersion4 =
+                all.stream().filter(Inet4Address.class::isInstance).toList();
+        return ofVersion4.isEmpty() ? all : ofVersion4;
+    }
+
+    /** Returns whether the host is a name, and not an address. */
+    public boolean hasName() {
+        return !host().matches("[\\d.]+|.*:.*");
     }
 
     public URI uri() {

@@ -26,8 +26,29 @@ public final class ServerLimits {
     /** The longest text of a server's options, in bytes. */
     public static final int OPTIONS_BYTES = 255;
 
-    /** The most pairs of a front end and a function that borrow slots (rule 76). */
+    /** The most borrowers: a front end has one for each function, team and model (rule 76). */
     public static final int BORROWERS = 8_192;
 
+    /** The longest text of a server's models, with a space between them, in bytes. */
+    public static final int MODELS_BYTES = 512;
+
+    /** The model of a request that any server can take. */
+    public static final String ANY_MODEL = "*";
+
+    /** The highest weight of a server or a team. */
+    public static final int WEIGHT = 100;
+
+    /** A server's turns are this far apart, divided by its weight. */
+    public static final int ROUND = 720_720;
+
+    public static final int TEAMS_PER_POOL = 64;
+    public static final int TEAMS_PER_CLUSTER = 4_096;
+    public static final int TEAM_NAME_BYTES = 64;
+
     private ServerLimits() {}
+
+    /** Returns N of the name {@code server-N}, which is the index in a server's ID plus one. */
+    public static int numberOf(final long serverId) {
+        return (int) (serverId % PER_CLUSTER) + 1;
+    }
 }

@@ -16,6 +16,7 @@ import java.util.StringJoiner;
  * @param idleTimeout how long a stream may be silent in both directions.
  * @param queueTimeout how long a request may wait for a slot.
  * @param keepAlive how long an unused connection stays open.
+ * @param name the URL of the DNS name that the server is an address of, or empty.
  */
 public record ServerOptions(
         boolean sendsName,
@@ -25,7 +26,8 @@ public record ServerOptions(
         Duration checkTimeout,
         Duration idleTimeout,
         Duration queueTimeout,
-        Duration keepAlive) {
+        Duration keepAlive,
+        String name) {
     public static final ServerOptions DEFAULTS = parse("");
 
     private static final int MAX_HOST = 128;
@@ -58,7 +60,8 @@ public record ServerOptions(
                 durationOf(words.get("check-timeout")),
                 durationOf(words.get("idle-timeout")),
                 durationOf(words.get("queue-timeout")),
-                durationOf(words.get("keep-alive")));
+                durationOf(words.get("keep-alive")),
+                words.getOrDefault("name", ""));
     }
 
     private static Duration durationOf(final String milliseconds) {
@@ -78,6 +81,7 @@ public record ServerOptions(
         addIf(words, !idleTimeout.isZero(), "idle-timeout=" + idleTimeout.toMillis());
         addIf(words, !queueTimeout.isZero(), "queue-timeout=" + queueTimeout.toMillis());
         addIf(words, !keepAlive.isZero(), "keep-alive=" + keepAlive.toMillis());
+        addIf(words, !name.isEmpty(), "name=" + name);
         return words.toString();
     }
 

@@ -47,11 +47,19 @@ final class BorrowWriter {
                                     ? Math.min(server.slots, server.held() + server.needed)
                                     : borrower.reserve.wanted(server))
                     .isNeeded(bool(server.needed > 0))
-                    .report(server.report);
+                    .report(server.report)
+                    .awaitedUpTo(server.awaited == 0 ? 0 : server.granted + server.awaited);
         }
-        final int slash = borrower.function.indexOf('/');
-        message.tenant(borrower.id == 0 ? borrower.function.substring(0, slash) : "")
-                .name(borrower.id == 0 ? borrower.function.substring(slash + 1) : "");
+        final Lane lane = borrower.lane;
+        if (borrower.id == 0) {
+            final int slash = lane.function().indexOf('/');
+            message.tenant(lane.function().substring(0, slash))
+                    .name(lane.function().substring(slash + 1))
+                    .team(lane.team())
+                    .model(lane.model());
+        } else {
+            message.tenant("").name("").team("").model("");
+        }
         return session.send(buffer, message.limit(), wantsResponse);
     }
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** The loans and the waiting requests of one function. {@link Borrowing}'s lock guards it. */
+/** The loans and the waiting requests of one lane. {@link Borrowing}'s lock guards it. */
 final class Borrower {
     static final long NEVER = Long.MAX_VALUE;
     private static final long PULSE_NS = 250_000_000L;
@@ -36,12 +36,13 @@ final class Borrower {
     private static final long UNLENT_NS = 5_000_000_000L;
     private static final long RETRY_AFTER_NS = 100_000_000L;
 
-    final String function;
+    final Lane lane;
     final long handle;
     final List<LentServer> servers = new ArrayList<>();
     final SlotReserve reserve = new SlotReserve(this);
+    final HomeWaits homes = new HomeWaits(this);
 
-    /** The requests that take any server, the oldest first. */
+    /** The requests that have tickets, the oldest first. */
     final Set<SlotRequest> waiting = new LinkedHashSet<>();
 
     long id;
@@ -64,7 +65,7 @@ final class Borrower {
     /** A stamp is the time since this one, so that it tells when its message was sent. */
     private long originNs;
 
-    private long sentStamp;
+    long sentStamp;
     private long acknowledged;
 
     /** The stamp of the last message that asked for slots, which a later one must have ended. */
@@ -79,6 +80,7 @@ final class Borrower {
     private long queueTimeoutNs;
 
     private long uses;
+    private long turn;
 
     /** The granted tickets whose slots have not reached a request yet. */
     private long credit;
@@ -91,9 +93,9 @@ final class Borrower {
     private long limitCurrent;
     private long limitAllowed;
 
-    Borrower(final Borrowing owner, final String function, final long handle) {
+    Borrower(final Borrowing owner, final Lane lane, final long handle) {
         this.owner = owner;
-        this.function = function;
+        this.lane = lane;
         this.handle = handle;
     }
 
@@ -109,20 +111,33 @@ final class Borrower {
         return server;
     }
 
-    /** Returns the least busy server that has a slot at hand, or queues the request. */
+    /**
+     * Returns the preferred or else the least busy server if it has a slot at hand, or queues the
+     * request.
+     */
     LentServer takeAny(final SlotRequest request, final long nowNs) {
-        final LentServer server = waiting.isEmpty() ? choose(nowNs) : null;
-        if (server == null) {
-            enqueue(request, nowNs);
+        final LentServer home = request.preferred;
+        if (waiting.isEmpty()) {
+            final LentServer server = home == null ? choose(nowNs) : home;
+            if (server != null && mayUse(server, nowNs)) {
+                return server;
+            }
         }
-        return server;
+        enqueue(request, nowNs);
+        if (!homes.isEmpty()) {
+            serveQueue(nowNs);
+        }
+        return null;
     }
 
     void enqueue(final SlotRequest request, final long nowNs) {
         mayWait = request.mayWait;
         request.borrower = this;
         request.stamp = nextStamp();
+        request.ahead = waiting.size();
+        cause = waiting.isEmpty() && !hasTickets ? RejectReason.NO_SERVER : cause;
         waiting.add(request);
+        homes.add(request, nowNs);
         dueAt(deadlineNs(request));
         reportQueue(nowNs);
     }
@@ -130,18 +145,28 @@ final class Borrower {
     void withdraw(final SlotRequest request, final long nowNs) {
         request.borrower = null;
         if (!keyed.remove(request)) {
-            waiting.remove(request);
+            dequeue(request, nowNs);
             reportQueue(nowNs);
         }
     }
 
+    private void dequeue(final SlotRequest request, final long nowNs) {
+        waiting.remove(request);
+        homes.remove(request, nowNs);
+        request.cause = cause;
+    }
+
     /** Removes all waiting requests, and returns them. */
-    List<SlotRequest> takeWaiting() {
+    List<SlotRequest> takeWaiting(final long nowNs) {
         final List<SlotRequest> all = new ArrayList<>(keyed.waiting);
         all.forEach(keyed::remove);
         all.addAll(waiting);
+        waiting.forEach(request -> homes.remove(request, nowNs));
         waiting.clear();
-        all.forEach(request -> request.borrower = null);
+        for (final SlotRequest request : all) {
+            request.borrower = null;
+            request.preferred = null;
+        }
         return all;
     }
 
@@ -161,7 +186,10 @@ final class Borrower {
     }
 
     private static boolean isBefore(final LentServer server, final LentServer other) {
-        final int difference = server.busy * other.slots - other.busy * server.slots;
+        final long load =
+                (long) server.busy * other.slots * other.weight
+                        - (long) other.busy * server.slots * server.weight;
+        final long difference = load == 0 ? server.turn - other.turn : load;
         return difference < 0 || difference == 0 && server.usedAt < other.usedAt;
     }
 
@@ -175,10 +203,11 @@ final class Borrower {
     /**
      * A slot is idle while it passes through the balancer, so a queue that has grown in a slow
      * moment might never shrink. A turn therefore lasts for half as long as the oldest request has
-     * waited.
+     * waited. A team has no such turns, which would overtake teams of a higher priority.
      */
     private boolean hasBacklogFor(final LentServer server, final long nowNs) {
         return !waiting.isEmpty()
+                && lane.team().isEmpty()
                 && nowNs
                         < server.grantedNs
                                 + Math.min(
@@ -195,6 +224,8 @@ final class Borrower {
         server.fresh = Math.max(0, server.fresh - 1);
         server.lowestIdle = Math.min(server.lowestIdle, server.idle());
         server.usedAt = ++uses;
+        turn = Math.max(turn, server.turn);
+        server.turn = turn + ServerLimits.ROUND / server.weight;
         reserve.onUse(server);
         change(server, nowNs);
     }
@@ -264,26 +295,43 @@ final class Borrower {
     }
 
     private void serveQueue(final long nowNs) {
-        while (!waiting.isEmpty()) {
+        if (!homes.isEmpty()) {
+            servers.forEach(server -> serveFrom(server, true, nowNs));
+            servers.forEach(server -> serveFrom(server, false, nowNs));
+        }
+        while (!waiting.isEmpty() && homes.isEmpty()) {
             final LentServer server = choose(nowNs);
             if (server == null) {
                 return;
             }
-            final SlotRequest request = waiting.iterator().next();
-            if (credit > 0) {
-                credit--;
-                waiting.remove(request);
-            } else {
-                pass(request, nowNs);
-            }
-            hand(request, server, nowNs);
+            serve(waiting.iterator().next(), server, nowNs);
         }
-        credit = 0;
+        credit = waiting.isEmpty() ? 0 : credit;
     }
 
-    /** Takes the oldest request out of the queue, although its ticket was not granted. */
+    private void serveFrom(final LentServer server, final boolean onlyAsHome, final long nowNs) {
+        while (mayUse(server, nowNs)) {
+            final SlotRequest request = homes.pick(server);
+            if (request == null || onlyAsHome && request.preferred != server) {
+                return;
+            }
+            serve(request, server, nowNs);
+        }
+    }
+
+    private void serve(final SlotRequest request, final LentServer server, final long nowNs) {
+        if (credit > 0) {
+            credit--;
+            dequeue(request, nowNs);
+        } else {
+            pass(request, nowNs);
+        }
+        hand(request, server, nowNs);
+    }
+
+    /** Takes a request from the head of the queue, although its ticket was not granted. */
     private void pass(final SlotRequest request, final long nowNs) {
-        waiting.remove(request);
+        dequeue(request, nowNs);
         if (request.stamp <= sentStamp) {
             passed++;
             reportQueue(nowNs);
@@ -319,7 +367,7 @@ final class Borrower {
         return sentStamp == 0 ? Long.MIN_VALUE / 2 : originNs + sentStamp;
     }
 
-    private void change(final LentServer server, final long nowNs) {
+    void change(final LentServer server, final long nowNs) {
         server.changedAfter = sentStamp;
         if (sendAtNs == NEVER) {
             sendAt(Math.max(nowNs, sentAtNs() + PULSE_NS));
@@ -327,8 +375,20 @@ final class Borrower {
     }
 
     private void reportQueue(final long nowNs) {
-        final long pauseNs = keeps ? (hasTickets ? QUEUE_REPORT_NS : 0) : (isBrief ? PACE_NS : 0);
+        final long pauseNs = hasTickets ? queuePauseNs(nowNs) : isBrief && !keeps ? PACE_NS : 0;
         sendAt(Math.max(nowNs, sentAtNs() + pauseNs));
+    }
+
+    /**
+     * Returns how long a change of the queue may stay unreported while it has tickets. A message
+     * for each request would take the most CPU time just when a backlog shows that there is too
+     * little.
+     */
+    private long queuePauseNs(final long nowNs) {
+        final long waitedNs = waiting.isEmpty() ? 0 : nowNs - waiting.iterator().next().arrivedNs;
+        return keeps
+                ? QUEUE_REPORT_NS
+                : Math.max(isBrief ? PACE_NS : 0, Math.min(LONGEST_TURN_NS, waitedNs / 2));
     }
 
     void sendAt(final long atNs) {
@@ -355,7 +415,12 @@ final class Borrower {
         keyed.poll(nowNs);
         refuseLate(nowNs, session.obstacle());
         final int work = nowNs >= sendAtNs && send(nowNs, session, writer) ? 1 : 0;
-        dueNs = Math.min(dueNs > nowNs ? dueNs : NEVER, Math.min(sendAtNs, reserve.dueNs()));
+        dueNs = dueNs > nowNs ? dueNs : NEVER;
+        if (!homes.isEmpty()) {
+            homes.poll(nowNs);
+            serveQueue(nowNs);
+        }
+        dueAt(Math.min(sendAtNs, reserve.dueNs()));
         keyed.waiting.forEach(request -> dueAt(request.retryAtNs));
         dueAt(waiting.isEmpty() ? NEVER : deadlineNs(waiting.iterator().next()));
         dueAt(nowNs < fenceNs ? fenceNs : NEVER);
@@ -453,7 +518,7 @@ final class Borrower {
     }
 
     void close(final long nowNs, final LoanProtocol.Session session, final BorrowWriter writer) {
-        takeWaiting().forEach(request -> refuse(request, EndReason.CLIENT_CLOSED));
+        takeWaiting(nowNs).forEach(request -> refuse(request, EndReason.CLIENT_CLOSED));
         keeps = false;
         leaseEndNs = Long.MIN_VALUE;
         servers.forEach(server -> giveBack(server, server.idle(), nowNs));
@@ -489,13 +554,19 @@ final class Borrower {
         } else {
             onServer(message, stamp, nowNs);
         }
+        if (kept != keeps) {
+            servers.forEach(server -> server.shared().isContended = !keeps);
+        }
         if (kept && !keeps) {
             servers.forEach(server -> settle(server, nowNs));
             sendAt(nowNs);
         }
         serveQueue(nowNs);
         if (waiting.size() != message.tickets() && stamp == sentStamp && credit == 0) {
-            sendAt(Math.max(nowNs, sentAtNs() + (keeps && hasTickets ? QUEUE_REPORT_NS : PACE_NS)));
+            sendAt(
+                    Math.max(
+                            nowNs,
+                            sentAtNs() + Math.max(PACE_NS, hasTickets ? queuePauseNs(nowNs) : 0)));
         }
     }
 
@@ -514,7 +585,7 @@ final class Borrower {
     /** The way through a worker also has the errors for a missing function or a missing right. */
     private void leaveToWorkers(final RejectReason reason, final long nowNs) {
         owner.leaveToWorkers(
-                function, nowNs + (reason == RejectReason.UNKNOWN_FUNCTION ? 0 : UNLENT_NS));
+                lane.function(), reason == RejectReason.UNKNOWN_FUNCTION ? 0 : UNLENT_NS, nowNs);
     }
 
     private void onState(final LoanDecoder message, final long stamp, final long nowNs) {
@@ -534,7 +605,8 @@ final class Borrower {
             rejectBeyond(
                     reason == RejectReason.NONE ? Long.MAX_VALUE : message.tickets() + credit,
                     stamp,
-                    reason);
+                    reason,
+                    nowNs);
         }
         if (knowsServers) {
             keyed.onResponse(null, stamp, false, nowNs);
@@ -542,14 +614,15 @@ final class Borrower {
     }
 
     /** Rejects the requests that the message with this stamp has counted, beyond the first ones. */
-    private void rejectBeyond(final long accepted, final long stamp, final RejectReason reason) {
+    private void rejectBeyond(
+            final long accepted, final long stamp, final RejectReason reason, final long nowNs) {
         if (waiting.size() <= accepted) {
             return;
         }
         final List<SlotRequest> refused =
                 waiting.stream().filter(request -> request.stamp <= stamp).skip(accepted).toList();
         for (final SlotRequest request : refused) {
-            waiting.remove(request);
+            dequeue(request, nowNs);
             reject(request, reason, RejectReason.NONE);
         }
     }
@@ -561,14 +634,20 @@ final class Borrower {
             return;
         }
         if (server == null) {
-            server = new LentServer(this, message.serverId());
+            server = new LentServer(this, message.serverId(), owner.share(message.serverId()));
             byId.put(server.id, server);
             servers.add(server);
         }
         final boolean mayRetry = message.mayRetry() == BooleanType.TRUE;
         server.isReachedByWorker |=
                 server.isUnreachable && server.slots == 0 && message.slots() > 0;
+        // The borrower of a model that the server lacks never learns its slots.
+        if (server.slots != message.slots()) {
+            server.shared().slots = message.slots();
+        }
         server.slots = message.slots();
+        server.weight = Math.max(1, message.weight());
+        server.shared().isContended = !keeps;
         server.due = Math.max(server.due, message.due());
         if (message.granted() > server.granted) {
             server.fresh = (int) (message.granted() - server.granted);
@@ -578,6 +657,7 @@ final class Borrower {
         }
         if (message.isGone() == BooleanType.TRUE) {
             servers.remove(byId.remove(server.id));
+            owner.unshare(server);
             findQueueTimeout();
         } else if (message.codeLength() > 0) {
             server.describe(message.code());
@@ -590,7 +670,13 @@ final class Borrower {
     private void findQueueTimeout() {
         queueTimeoutNs =
                 servers.stream()
-                        .mapToLong(server -> server.address().options().queueTimeout().toNanos())
+                        .mapToLong(
+                                server ->
+                                        server.shared()
+                                                .address()
+                                                .options()
+                                                .queueTimeout()
+                                                .toNanos())
                         .max()
                         .orElse(0);
         dueAt(waiting.isEmpty() ? NEVER : deadlineNs(waiting.iterator().next()));

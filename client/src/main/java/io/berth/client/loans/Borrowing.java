@@ -20,13 +20,14 @@ public final class Borrowing implements LoanProtocol {
     private final Runnable wake;
     private final BorrowWriter writer = new BorrowWriter();
 
-    /** The borrowers that take new requests, by {@code tenant/function}. */
-    private final Map<String, Borrower> current = new HashMap<>();
+    /** The borrowers that take new requests. */
+    private final Map<Lane, Borrower> current = new HashMap<>();
 
     /** These and the former ones, which still have requests to end and slots to return. */
     private final Long2ObjectHashMap<Borrower> byHandle = new Long2ObjectHashMap<>();
 
     private final List<Borrower> all = new ArrayList<>();
+    private final Long2ObjectHashMap<SharedServer> servers = new Long2ObjectHashMap<>();
 
     /** The functions that are called through workers, with the time at which to ask again. */
     private final Map<String, Long> unlent = new ConcurrentHashMap<>();
@@ -53,10 +54,9 @@ public final class Borrowing implements LoanProtocol {
     /**
      * Takes a slot for a request.
      *
-     * @param function {@code tenant/function}.
      * @return the server, or null if the request is told later.
      */
-    public LentServer take(final String function, final SlotRequest request, final long nowNs) {
+    public LentServer take(final Lane lane, final SlotRequest request, final long nowNs) {
         final LentServer server;
         final boolean isDue;
         synchronized (this) {
@@ -65,7 +65,7 @@ public final class Borrowing implements LoanProtocol {
                 Borrower.refuse(request, EndReason.CLIENT_CLOSED);
                 return null;
             }
-            final Borrower borrower = borrowerOf(function);
+            final Borrower borrower = borrowerOf(lane);
             server = borrower.take(request, nowNs);
             isDue = advance(borrower);
         }
@@ -108,12 +108,14 @@ public final class Borrowing implements LoanProtocol {
         wakeIf(isDue);
     }
 
-    /** Has workers send the function's requests until then, because they reach its servers. */
-    public synchronized void leaveToWorkers(final String function, final long untilNs) {
-        unlent.put(function, untilNs);
-        final Borrower borrower = current.get(function);
-        if (borrower != null) {
-            borrower.takeWaiting().forEach(SlotRequest::onNotLent);
+    /** Has workers send the function's requests for a while, because they reach its servers. */
+    public synchronized void leaveToWorkers(
+            final String function, final long forNs, final long nowNs) {
+        unlent.put(function, nowNs + forNs);
+        for (final Borrower borrower : current.values()) {
+            if (borrower.lane.function().equals(function)) {
+                borrower.takeWaiting(nowNs).forEach(SlotRequest::onNotLent);
+            }
         }
     }
 
@@ -122,11 +124,24 @@ public final class Borrowing implements LoanProtocol {
         return server.isUnreachable && server.isReachedByWorker;
     }
 
-    private Borrower borrowerOf(final String function) {
-        Borrower borrower = current.get(function);
+    SharedServer share(final long serverId) {
+        final SharedServer shared =
+                servers.computeIfAbsent(serverId, (long id) -> new SharedServer());
+        shared.loans++;
+        return shared;
+    }
+
+    void unshare(final LentServer server) {
+        if (--server.shared().loans == 0) {
+            servers.remove(server.id);
+        }
+    }
+
+    private Borrower borrowerOf(final Lane lane) {
+        Borrower borrower = current.get(lane);
         if (borrower == null) {
-            borrower = new Borrower(this, function, ++handles);
-            current.put(function, borrower);
+            borrower = new Borrower(this, lane, ++handles);
+            current.put(lane, borrower);
             byHandle.put(borrower.handle, borrower);
             all.add(borrower);
         }
@@ -135,9 +150,9 @@ public final class Borrowing implements LoanProtocol {
 
     /** Has a new borrower take the function's requests, including those that wait. */
     void replace(final Borrower borrower, final long nowNs) {
-        current.remove(borrower.function, borrower);
-        for (final SlotRequest request : borrower.takeWaiting()) {
-            final Borrower next = borrowerOf(borrower.function);
+        current.remove(borrower.lane, borrower);
+        for (final SlotRequest request : borrower.takeWaiting(nowNs)) {
+            final Borrower next = borrowerOf(borrower.lane);
             next.enqueue(request, nowNs);
             advance(next);
         }
@@ -181,12 +196,13 @@ public final class Borrowing implements LoanProtocol {
         for (int i = all.size() - 1; i >= 0; i--) {
             final Borrower borrower = all.get(i);
             if (isLevelTooLow) {
-                borrower.takeWaiting().forEach(SlotRequest::onNotLent);
+                borrower.takeWaiting(nowNs).forEach(SlotRequest::onNotLent);
             }
             work += nowNs < borrower.dueNs ? 0 : borrower.poll(nowNs, session, writer);
             if (borrower.isSpent(nowNs)) {
-                current.remove(borrower.function, borrower);
+                current.remove(borrower.lane, borrower);
                 byHandle.remove(all.remove(i).handle);
+                borrower.servers.forEach(this::unshare);
             } else {
                 advance(borrower);
             }

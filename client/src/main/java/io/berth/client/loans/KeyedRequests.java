@@ -29,6 +29,10 @@ final class KeyedRequests {
             await(request, null, nowNs);
             return null;
         }
+        if (request.homeWaitNs != SlotRequest.NO_HOME_WAIT) {
+            request.preferred = borrower.homes.homeOf(request.keyHash);
+            return borrower.takeAny(request, nowNs);
+        }
         for (; request.rank < HOMES && borrower.waiting.isEmpty(); request.rank++) {
             final LentServer home = homeOf(request);
             if (home != null && home.needed == 0 && borrower.mayUse(home, nowNs)) {

@@ -2,6 +2,7 @@ package io.berth.client.loans;
 
 import io.berth.schemas.protocol.ServerReport;
 import io.berth.wire.ServerAddress;
+import io.berth.wire.ServerLimits;
 import io.berth.wire.StickyKey;
 
 /** A server, and the client's loan of its slots. {@link Borrowing}'s lock guards the fields. */
@@ -12,8 +13,10 @@ public final class LentServer {
     /** What keys are hashed with. */
     long home;
 
-    /** The server's slots, or 0 while it is out of service. */
-    volatile int slots;
+    /** The server's slots, or 0 while it is out of service or lacks the borrower's model. */
+    int slots;
+
+    int weight = 1;
 
     long granted;
     long returned;
@@ -27,12 +30,17 @@ public final class LentServer {
     /** The requests that wait for this server because of their keys. */
     int needed;
 
+    /** The requests with a ticket that take only this server for now. */
+    int awaited;
+
     /** The fewest idle slots since surplus ones were last returned. */
     int lowestIdle;
 
     long grantedNs = Long.MIN_VALUE;
 
-    /** Orders equally busy servers by their last request. */
+    /** Orders equally busy servers by their weights, and then by their last requests. */
+    long turn;
+
     long usedAt;
 
     /** The balancer knows all of the loan once it has acknowledged a higher stamp. */
@@ -45,22 +53,20 @@ public final class LentServer {
 
     boolean isReachedByWorker;
 
-    private volatile ServerAddress address;
+    private final SharedServer shared;
 
-    /** What the user of the slots keeps for this server, such as its connections. */
-    public volatile Object attachment;
-
-    LentServer(final Borrower borrower, final long id) {
+    LentServer(final Borrower borrower, final long id, final SharedServer shared) {
         this.borrower = borrower;
         this.id = id;
+        this.shared = shared;
     }
 
     void describe(final String code) {
         final ServerAddress described = ServerAddress.ofCode(code);
-        if (!described.equals(address)) {
-            address = described;
-            home = StickyKey.hash(described.url());
+        if (!described.equals(shared.address)) {
+            shared.address = described;
         }
+        home = StickyKey.hash(described.url());
     }
 
     int held() {
@@ -71,24 +77,18 @@ public final class LentServer {
         return held() - busy;
     }
 
-    /** Returns the server's address and options. It is the same object until they change. */
-    public ServerAddress address() {
-        return address;
+    public SharedServer shared() {
+        return shared;
     }
 
-    /** Returns the server's slots, or 0 if it is out of service. */
-    public int slots() {
-        return slots;
+    /** Returns N of the name {@code server-N}, by which everybody may know the server. */
+    public int number() {
+        return ServerLimits.numberOf(id);
     }
 
     /** Returns whether the client holds any of its slots, which may be out of date at once. */
     public boolean isHeld() {
         return granted != returned;
-    }
-
-    /** Returns whether other clients have lately waited for the function's slots. */
-    public boolean isContended() {
-        return !borrower.keeps;
     }
 
     /** Returns the function's timeout. */

@@ -90,7 +90,16 @@ public enum EndReason {
     NO_SERVER,
 
     /** The function isolates tenant IDs and the call has none, or the reverse. */
-    TENANT_ID;
+    TENANT_ID,
+
+    /** A cause of waiting: the request's team holds as many slots of the pool as it may. */
+    TEAM_CONCURRENCY,
+
+    /**
+     * The function is a pool with teams or different models, which only its routes and URL can
+     * name.
+     */
+    POOL_IS_SHARED;
 
     private static final EndReason[] BY_REJECT_CODE = new EndReason[256];
 

@@ -96,6 +96,7 @@ public final class EndText {
             case NO_CPU -> "CPU";
             case NO_START_SLOT -> "a start slot";
             case NO_SERVER -> "a server";
+            case TEAM_CONCURRENCY -> "a slot of its team";
             default -> cause.name();
         };
     }
@@ -172,6 +173,11 @@ public final class EndText {
             case NO_LABELLED_WORKER -> noWorker(tenant, function, rejection);
             case NO_CAPACITY -> noCapacity(rejection);
             case NO_SERVER -> noServer(function, rejection);
+            case TEAM_CONCURRENCY -> "the team has " + of + " in flight";
+            case POOL_IS_SHARED ->
+                    "function "
+                            + function
+                            + " has teams or different models, so call it through a route or its URL";
             case TENANT_ID ->
                     "function "
                             + function

@@ -71,7 +71,7 @@ class BorrowingTest implements LoanProtocol.Session {
     private int serveAfter(final long waitMs) {
         final List<LentServer> served = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
-            borrowing.take("t/f", requestOf(10_000, served::add), 0);
+            borrowing.take(Lane.of("t/f"), requestOf(10_000, served::add), 0);
         }
         borrowing.poll(0, this);
         respond(
@@ -93,7 +93,7 @@ class BorrowingTest implements LoanProtocol.Session {
     /** Lets a request wait for 50 ms. */
     private void waitFrom(final long ms) {
         borrowing.poll(ms * MS, this);
-        borrowing.take("t/f", requestOf(50, server -> fail("no slot is lent")), ms * MS);
+        borrowing.take(Lane.of("t/f"), requestOf(50, server -> fail("no slot is lent")), ms * MS);
         borrowing.poll(ms * MS, this);
         if (ms > 0) {
             borrowing.poll((ms + 50) * MS, this);
@@ -101,7 +101,7 @@ class BorrowingTest implements LoanProtocol.Session {
     }
 
     private SlotRequest requestOf(final long waitMs, final Consumer<LentServer> onSlot) {
-        return new SlotRequest(0, waitMs * MS, true) {
+        return new SlotRequest(0, SlotRequest.NO_HOME_WAIT, waitMs * MS, true) {
             @Override
             protected void onSlot(final LentServer server) {
                 onSlot.accept(server);

@@ -7,6 +7,8 @@ import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
 import io.berth.control.ControlRequest;
 import io.berth.control.ControlRoute;
+import io.berth.placement.view.CallJournal;
+import io.berth.placement.view.PoolStatus;
 import io.berth.placement.view.ServerStatus;
 import java.io.IOException;
 import java.util.List;
@@ -24,8 +26,28 @@ public final class ServersRoute implements ControlRoute {
 
     private final PacedLooks service;
 
-    /** The servers, and whether the key that has asked is an operator's. */
-    public record Answer(boolean operator, List<ServerStatus> servers) {}
+    /** The servers and their pools, and whether the key that has asked is an operator's. */
+    public record Answer(boolean operator, List<ServerStatus> servers, List<PoolStatus> pools) {
+        public Answer {
+            // A node of release 0.5 knows no pools.
+            pools = pools == null ? List.of() : pools;
+        }
+
+        /**
+         * Copies the answer out of the state. An empty name stands for all tenants or all
+         * functions.
+         */
+        public static Answer of(
+                final CallJournal journal,
+                final String tenant,
+                final String function,
+                final boolean isOperator) {
+            return new Answer(
+                    isOperator,
+                    journal.servers().list(tenant, function, isOperator),
+                    journal.pools().list(tenant, function, isOperator));
+        }
+    }
 
     public ServersRoute(final ServiceWindow service) {
         this.service = new PacedLooks(service);
@@ -58,21 +80,21 @@ public final class ServersRoute implements ControlRoute {
         final boolean isOperator = request.grant() == null || request.grant().mayDoEverything();
         final String function = request.parameter("function");
         final long entries = request.number("entries");
-        final Optional<List<ServerStatus>> servers =
+        final Optional<Answer> servers =
                 service.look(
                         journal ->
                                 Optional.of(journal)
                                         .filter(any -> journal.directory().entries() >= entries)
                                         .map(
                                                 any ->
-                                                        journal.servers()
-                                                                .list(
-                                                                        tenant,
-                                                                        function,
-                                                                        isOperator)));
+                                                        Answer.of(
+                                                                journal,
+                                                                tenant,
+                                                                function,
+                                                                isOperator)));
         if (servers.isEmpty()) {
             throw new ControlException(ControlException.BUSY, "this node is behind the leader");
         }
-        request.answerJson(new Answer(isOperator, servers.get()));
+        request.answerJson(servers.get());
     }
 }

@@ -9,6 +9,7 @@ import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeOperations;
 import io.berth.node.member.NodeStatus;
 import io.berth.placement.view.FunctionDemand;
+import io.berth.placement.view.PoolStatus;
 import io.berth.placement.view.ServerStatus;
 import io.berth.placement.view.TenantOverview;
 import java.io.IOException;
@@ -32,7 +33,8 @@ public final class TenantRoute implements ControlRoute {
             long timeMs,
             TenantOverview tenant,
             List<FunctionDemand> demand,
-            List<ServerStatus> servers) {}
+            List<ServerStatus> servers,
+            List<PoolStatus> pools) {}
 
     public TenantRoute(final NodeConfiguration configuration, final ServiceWindow service) {
         this.configuration = configuration;
@@ -63,7 +65,10 @@ public final class TenantRoute implements ControlRoute {
                                                 // whatever key asks for it.
                                                 tenant.isEmpty()
                                                         ? List.of()
-                                                        : journal.servers()
+                                                        : journal.servers().list(tenant, "", false),
+                                                tenant.isEmpty()
+                                                        ? List.of()
+                                                        : journal.pools()
                                                                 .list(tenant, "", false)))));
     }
 }

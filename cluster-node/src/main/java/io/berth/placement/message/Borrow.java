@@ -28,6 +28,8 @@ public final class Borrow implements IngressMessage {
     public boolean mayWait;
     public String tenant = "";
     public String name = "";
+    public String team = "";
+    public String model = "";
 
     /** The number of {@link #loans} that belong to the message. */
     public int count;
@@ -43,6 +45,7 @@ public final class Borrow implements IngressMessage {
         public long serverId;
         public long returned;
         public long requests;
+        public long awaitedUpTo;
         public int busy;
         public int wanted;
         public boolean isNeeded;
@@ -58,11 +61,12 @@ public final class Borrow implements IngressMessage {
                 .add(waiting)
                 .add(wantsResponse ? 1 : 0)
                 .add(lacksLoans ? 1 : 0);
-        digest.add(mayWait ? 1 : 0).add(tenant).add(name).add(count);
+        digest.add(mayWait ? 1 : 0).add(tenant).add(name).add(team).add(model).add(count);
         for (int i = 0; i < count; i++) {
             final Entry loan = loans[i];
             digest.add(loan.serverId).add(loan.returned).add(loan.requests).add(loan.busy);
             digest.add(loan.wanted).add(loan.isNeeded ? 1 : 0).add(loan.report.value());
+            digest.add(loan.awaitedUpTo);
         }
         final int client = log.core.clientSessions.current(sessionId, clientId);
         if (client != NONE) {

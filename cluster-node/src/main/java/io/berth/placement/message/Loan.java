@@ -21,6 +21,7 @@ public final class Loan extends EgressMessage {
     public long limitCurrent;
     public long limitAllowed;
     public int slots;
+    public int weight;
     public RejectReason reason = RejectReason.NONE;
     public RejectReason cause = RejectReason.NONE;
     public boolean keeps;
@@ -39,7 +40,7 @@ public final class Loan extends EgressMessage {
         digest.add(handle).add(borrowerId).add(functionId).add(stamp).add(leaseNs).add(timeoutNs);
         digest.add(ticketsGranted).add(serverId).add(granted).add(due).add(tickets).add(slots);
         digest.add(limitCurrent).add(limitAllowed).add(reason.value()).add(cause.value());
-        digest.add(keeps ? 1 : 0).add(mayRetry ? 1 : 0).add(isGone ? 1 : 0).add(code);
+        digest.add(keeps ? 1 : 0).add(mayRetry ? 1 : 0).add(isGone ? 1 : 0).add(weight).add(code);
     }
 
     @Override
@@ -64,6 +65,7 @@ public final class Loan extends EgressMessage {
                 .keeps(bool(keeps))
                 .mayRetry(bool(mayRetry))
                 .isGone(bool(isGone))
+                .weight((short) weight)
                 .code(code)
                 .encodedLength();
     }

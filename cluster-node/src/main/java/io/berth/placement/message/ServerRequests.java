@@ -5,6 +5,7 @@ import static io.berth.placement.state.RecordTable.NONE;
 import io.berth.placement.LogEntries;
 import io.berth.placement.state.StateDigest;
 import io.berth.schemas.protocol.ServerAction;
+import io.berth.wire.PoolSettings;
 
 /** The messages by which operators and workers give a function its servers (rule 72). */
 public final class ServerRequests {
@@ -33,6 +34,38 @@ public final class ServerRequests {
             if (!log.core.epochs.refuses(sessionId, correlationId)) {
                 log.core.operators.answer(
                         sessionId, correlationId, 0, 0, log.core.servers.change(this));
+            }
+        }
+    }
+
+    /**
+     * Makes a function a pool with these settings, and replaces its tenant's document (rule 77).
+     */
+    public record ApplyPool(
+            long sessionId,
+            long correlationId,
+            PoolSettings pool,
+            String tenant,
+            String name,
+            String expected,
+            String document)
+            implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            final StateDigest digest =
+                    log.begin(288, timestampNs).add(sessionId).add(correlationId);
+            digest.add(pool.timeoutNs()).add(pool.reservedConcurrency()).add(pool.maxQueued());
+            for (final PoolSettings.Server one : pool.servers()) {
+                digest.add(one.address()).add(one.check()).add(one.slots()).add(one.weight());
+                digest.add(one.models()).add(one.isName() ? 1 : 0);
+            }
+            for (final PoolSettings.Team one : pool.teams()) {
+                digest.add(one.name()).add(one.slots()).add(one.weight()).add(one.priority());
+            }
+            digest.add(tenant).add(name).add(expected).add(document);
+            if (!log.core.epochs.refuses(sessionId, correlationId)) {
+                log.core.operators.answer(
+                        sessionId, correlationId, 0, 0, log.core.pools.apply(this));
             }
         }
     }

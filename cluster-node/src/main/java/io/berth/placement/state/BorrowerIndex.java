@@ -107,6 +107,13 @@ public final class BorrowerIndex {
         borrowers.add(state.loans.get(loan, LoanTable.BORROWER), BorrowerTable.HELD, slots);
     }
 
+    /** Returns whether the loan's server has the model of its borrower. */
+    public boolean hasModel(final int loan) {
+        return state.servers.hasModel(
+                state.loans.get(loan, LoanTable.SERVER),
+                borrowers.get(state.loans.get(loan, LoanTable.BORROWER), BorrowerTable.MODEL));
+    }
+
     public void setBusy(final int loan, final int busy) {
         state.servers.add(
                 state.loans.get(loan, LoanTable.SERVER),

@@ -1,10 +1,13 @@
 package io.berth.placement.state;
 
-import io.berth.schemas.snapshot.BorrowersEncoder;
+import io.berth.schemas.snapshot.BorrowerEncoder;
 
-/** The front ends that borrow the slots of servers, one record for each function (rule 76). */
+/**
+ * The front ends that borrow the slots of servers, one record for each function, team and model
+ * (rule 76).
+ */
 public final class BorrowerTable extends RecordTable {
-    private static final RowLayout ROW = new RowLayout(new BorrowersEncoder());
+    private static final RowLayout ROW = new RowLayout(new BorrowerEncoder());
 
     public static final IntColumn FUNCTION = ROW.index("function");
 
@@ -43,6 +46,15 @@ public final class BorrowerTable extends RecordTable {
     static final IntColumn TICKET_TAIL = ROW.index("ticketTail");
     static final IntColumn LOAN_HEAD = ROW.index("loanHead");
     static final IntColumn LOAN_TAIL = ROW.index("loanTail");
+
+    /** Index of its team, or -1 if the pool has none of that name. */
+    public static final IntColumn TEAM = ROW.index("team");
+
+    /** The slots in a row that it could have used, and that have gone to a higher priority. */
+    public static final IntColumn OVERTAKEN = ROW.bits("overtaken", 5);
+
+    public static final TextColumn TEAM_NAME = ROW.text("teamName");
+    public static final TextColumn MODEL = ROW.text("model");
 
     static {
         ROW.derived();

@@ -3,6 +3,8 @@ package io.berth.placement.state;
 import io.berth.migration.LevelRule;
 import io.berth.schemas.snapshot.DeploymentEncoder;
 import io.berth.schemas.snapshot.DeploymentPartsEncoder;
+import io.berth.schemas.snapshot.PoolsEncoder;
+import io.berth.wire.ServerLimits;
 
 /** Version numbers and rollback data of functions and versions. */
 public final class DeploymentTable extends RecordTable {
@@ -96,6 +98,22 @@ public final class DeploymentTable extends RecordTable {
 
     static final IntColumn BORROWER_HEAD = ROW.index();
     static final IntColumn BORROWER_TAIL = ROW.index();
+
+    static {
+        ROW.sinceLevel(ServerLimits.POOL_LEVEL, new PoolsEncoder());
+    }
+
+    /** 1 if the function is a pool (rule 77). */
+    public static final IntColumn IS_POOL = ROW.bits("isPool", 1);
+
+    /** 1 if not all servers of the pool have the same models. */
+    public static final IntColumn MODELS_DIFFER = ROW.bits("modelsDiffer", 1);
+
+    static final IntColumn TEAM_HEAD = ROW.index("teamHead");
+    static final IntColumn TEAM_TAIL = ROW.index("teamTail");
+
+    /** The highest {@link ServerTable#TURN} at which a server was chosen. */
+    public static final LongColumn SERVER_TURN = ROW.word("serverTurn");
 
     DeploymentTable() {
         super(ROW);

@@ -15,7 +15,8 @@ final class IndexRebuilder {
                 || !state.versions.rebuild()
                 || !state.partitions.rebuild()
                 || !state.seats.rebuild()
-                || !state.lending.rebuild()) {
+                || !state.lending.rebuild()
+                || !state.pools.rebuild()) {
             return false;
         }
         rebuildNames(state);

@@ -25,6 +25,9 @@ public final class LoanTable extends RecordTable {
     /** The server's slots as the borrower knows them, or 0 if it takes it to be out of service. */
     public static final IntColumn TOLD_SLOTS = ROW.bits("toldSlots", ServerTable.SLOT_BITS);
 
+    /** What {@link #GRANTED} must reach for the requests that wait for this very server. */
+    public static final LongColumn AWAITED_UP_TO = ROW.word("awaitedUpTo");
+
     static {
         ROW.derived();
     }
@@ -38,5 +41,10 @@ public final class LoanTable extends RecordTable {
 
     public int held(final int loan) {
         return (int) (get(loan, GRANTED) - get(loan, RETURNED));
+    }
+
+    /** Returns the number of the borrower's tickets that take only this server. */
+    public int awaited(final int loan) {
+        return (int) Math.max(0, get(loan, AWAITED_UP_TO) - get(loan, GRANTED));
     }
 }

@@ -40,13 +40,14 @@ public final class PlacementState {
     public final ServerTable servers = new ServerTable();
     public final BorrowerTable borrowers = new BorrowerTable();
     public final LoanTable loans = new LoanTable();
+    public final TeamTable teams = new TeamTable();
 
     /** Tables that are empty and excluded from digests before {@link LevelRule#VERSIONS}. */
     final List<RecordTable> secondTables = List.of(deployments, aliases);
 
     /** Those tables, and the ones that later feature levels have added. */
     public final List<RecordTable> laterTables =
-            List.of(deployments, aliases, servers, borrowers, loans);
+            List.of(deployments, aliases, servers, borrowers, loans, teams);
 
     /** Tables whose records are allocated and freed, in digest and snapshot order. */
     public final List<RecordTable> tables =
@@ -117,6 +118,7 @@ public final class PlacementState {
     public final PartitionGates gates = new PartitionGates(this);
     public final Seats seats = new Seats(this);
     public final BorrowerIndex lending = new BorrowerIndex(this);
+    public final PoolIndex pools = new PoolIndex(this);
     public final IndexList workerSandboxes =
             new IndexList(
                     workers,
@@ -271,6 +273,7 @@ public final class PlacementState {
         aliases.bound(newSettings.maxFunctions());
         servers.bound(ServerLimits.PER_CLUSTER);
         borrowers.bound(ServerLimits.BORROWERS);
+        teams.bound(ServerLimits.TEAMS_PER_CLUSTER);
         loans.bound(ServerLimits.BORROWERS * ServerLimits.PER_FUNCTION);
         workers.bound(newSettings.maxWorkers());
         sandboxes.bound(newSettings.maxSandboxes());

@@ -37,6 +37,7 @@ public class RecordTable {
     private final int words;
     private final long[] newRow;
     private final String[][] texts;
+    private final int firstTexts;
 
     /** For each word, the bits that are part of the state at the feature level in force. */
     private final long[] stateMasks;
@@ -58,6 +59,7 @@ public class RecordTable {
         words = layout.words() <= LINK ? LINK + 1 : layout.words();
         newRow = Arrays.copyOf(layout.newRow(), words);
         texts = new String[layout.texts()][FIRST_TEXTS];
+        firstTexts = layout.firstTexts();
         stateMasks = layout.addedMasks(FeatureLevel.FIRST);
         firstMasks = Arrays.copyOf(stateMasks, layout.firstWords());
     }
@@ -374,8 +376,12 @@ public class RecordTable {
                 digest.add(i).add(later);
             }
         }
-        for (final String[] column : texts) {
-            digest.add(column[index]);
+        for (int i = 0; i < texts.length; i++) {
+            if (i < firstTexts) {
+                digest.add(texts[i][index]);
+            } else if (!texts[i][index].isEmpty()) {
+                digest.add(i).add(texts[i][index]);
+            }
         }
     }
 

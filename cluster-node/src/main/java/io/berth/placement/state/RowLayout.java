@@ -44,6 +44,7 @@ final class RowLayout {
     private boolean isDerived;
     private int level = FeatureLevel.FIRST;
     private int firstWords;
+    private int firstTexts;
 
     /** Creates a layout whose rows are saved in this snapshot message, or not at all if null. */
     RowLayout(final MessageEncoderFlyweight message) {
@@ -172,6 +173,7 @@ final class RowLayout {
             throw new IllegalStateException("level " + newLevel + " follows level " + level);
         }
         firstWords = firstWords();
+        firstTexts = firstTexts();
         level = newLevel;
         isDerived = false;
         formats[level] = message == null ? null : new RecordFormat(message);
@@ -195,6 +197,11 @@ final class RowLayout {
     /** Returns the initial contents of a new row. */
     long[] newRow() {
         return Arrays.copyOf(newRow, words);
+    }
+
+    /** The text columns that a row has at the first feature level. */
+    int firstTexts() {
+        return level == FeatureLevel.FIRST ? texts : firstTexts;
     }
 
     /** Returns the number of text columns. */

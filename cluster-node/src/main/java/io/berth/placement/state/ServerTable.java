@@ -1,7 +1,7 @@
 package io.berth.placement.state;
 
 import io.berth.schemas.snapshot.ServerEncoder;
-import io.berth.schemas.snapshot.ServerRestsEncoder;
+import io.berth.schemas.snapshot.ServerPartsEncoder;
 import io.berth.wire.ServerLimits;
 
 /** The servers of functions (rule 72). */
@@ -64,7 +64,7 @@ public final class ServerTable extends RecordTable {
     public static final IntColumn BUSY = ROW.bits(9);
 
     static {
-        ROW.sinceLevel(ServerLimits.POOL_LEVEL, new ServerRestsEncoder());
+        ROW.sinceLevel(ServerLimits.POOL_LEVEL, new ServerPartsEncoder());
     }
 
     /** Cluster time until which it has no seats because of its errors, or 0. */
@@ -83,6 +83,21 @@ public final class ServerTable extends RecordTable {
 
     /** Cluster time from which it needs a seat again. */
     public static final LongColumn SEAT_DUE_NS = ROW.word("seatDueNs");
+
+    /**
+     * Its {@link #weight}, or 0. It is set wherever a later text is, so that a snapshot has the
+     * row.
+     */
+    public static final IntColumn WEIGHT = ROW.bits("weight", 7);
+
+    /** Orders the equally busy servers of a pool, the lowest first. */
+    public static final LongColumn TURN = ROW.word("turn");
+
+    /** Names between spaces, or empty if it has every model. */
+    public static final TextColumn MODELS = ROW.text("models");
+
+    /** The URL of the name that it is an address of, its own if it is a name, or empty. */
+    public static final TextColumn DNS_NAME = ROW.text("dnsName");
 
     static {
         ROW.derived();
@@ -125,6 +140,37 @@ public final class ServerTable extends RecordTable {
     /** Returns whether the server is in service, and its health is beyond doubt. */
     public boolean isServing(final int server) {
         return isWanted(server) && !isResting(server) && get(server, CHECKED) == 1;
+    }
+
+    public int weight(final int server) {
+        return Math.max(1, get(server, WEIGHT));
+    }
+
+    /**
+     * Returns whether the record only holds the settings for a name's addresses. It stays drained.
+     */
+    public boolean isName(final int server) {
+        return get(server, DNS_NAME).equals(get(server, ADDRESS));
+    }
+
+    public boolean hasModel(final int server, final String model) {
+        return model.isEmpty()
+                || model.equals(ServerLimits.ANY_MODEL)
+                || hasModel(server, model, 0, model.length());
+    }
+
+    /** Returns whether the server has the model that this part of the text names. */
+    public boolean hasModel(final int server, final String text, final int from, final int length) {
+        final String models = get(server, MODELS);
+        for (int at = 0; at < models.length(); ) {
+            final int space = models.indexOf(' ', at);
+            final int end = space < 0 ? models.length() : space;
+            if (end - at == length && models.regionMatches(at, text, from, length)) {
+                return true;
+            }
+            at = end + 1;
+        }
+        return models.isEmpty();
     }
 
     public boolean hasCheckPath(final int server) {

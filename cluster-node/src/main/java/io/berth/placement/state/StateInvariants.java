@@ -79,6 +79,7 @@ public final class StateInvariants {
         state.partitions.check();
         state.seats.check();
         state.lending.check();
+        state.pools.check();
         new WorkerInvariants(state).check();
         checkInvocations();
         checkClients();

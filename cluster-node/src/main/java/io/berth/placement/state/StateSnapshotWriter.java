@@ -86,6 +86,7 @@ public final class StateSnapshotWriter {
             } else if (level == ServerLimits.POOL_LEVEL) {
                 write(state.borrowers);
                 write(state.loans);
+                write(state.teams);
             }
         }
         writeEnd();

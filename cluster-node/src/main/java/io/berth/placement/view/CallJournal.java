@@ -125,6 +125,10 @@ public final class CallJournal {
         return servers;
     }
 
+    public PoolView pools() {
+        return new PoolView(core, servers);
+    }
+
     /** Returns a view that lists workers and functions. */
     public ClusterDirectory directory() {
         return directory;

@@ -11,6 +11,8 @@ import java.util.Objects;
  * @param address the URL, or the name if there is none or the reader may not know it.
  * @param check the path of the health check, or empty if the check only connects.
  * @param options as {@link ServerOptions#text} writes them; null from a node of release 0.5.
+ * @param models names between spaces, or empty if it has every model; null from a node of release
+ *     0.5.
  * @param detached whether the server is forgotten as soon as it is empty.
  * @param ready slots that can take a call or have one.
  * @param busy slots that a call, a request or a booking holds, or a call of a dead worker may still
@@ -26,6 +28,8 @@ public record ServerStatus(
         String address,
         String check,
         String options,
+        int weight,
+        String models,
         boolean offered,
         boolean detached,
         State state,

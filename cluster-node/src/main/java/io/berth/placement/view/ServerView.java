@@ -62,8 +62,8 @@ public final class ServerView {
         final List<ServerStatus> found = new ArrayList<>();
         for (int server = 0; server < servers.highWater(); server++) {
             if (servers.isLive(server)
-                    && (tenant.isEmpty() || tenant.equals(tenantOf(server)))
-                    && (function.isEmpty() || function.equals(functionOf(server)))) {
+                    && !servers.isName(server)
+                    && isNamed(servers.get(server, ServerTable.FUNCTION), tenant, function)) {
                 found.add(statusOf(server, isForOperator));
             }
         }
@@ -71,6 +71,24 @@ public final class ServerView {
                 Comparator.comparing(ServerStatus::tenant)
                         .thenComparing(ServerStatus::function)
                         .thenComparing(ServerStatus::address));
+        return found;
+    }
+
+    boolean isNamed(final int function, final String tenant, final String name) {
+        return (tenant.isEmpty() || tenant.equals(tenantOf(function)))
+                && (name.isEmpty()
+                        || name.equals(state.functions.get(function, FunctionTable.NAME)));
+    }
+
+    List<ServerStatus> namesOf(final int function, final boolean isForOperator) {
+        final List<ServerStatus> found = new ArrayList<>();
+        for (int one = state.seats.firstServer(function);
+                one != NONE;
+                one = state.seats.nextServer(one)) {
+            if (servers.isName(one) && servers.get(one, ServerTable.DETACHED) == 0) {
+                found.add(statusOf(one, isForOperator));
+            }
+        }
         return found;
     }
 
@@ -112,12 +130,14 @@ public final class ServerView {
         final String name = isOffered(server) ? address : nameOfAttached(server);
         final long failedAtNs = servers.get(server, ServerTable.FAILED_AT_NS);
         return new ServerStatus(
-                tenantOf(server),
+                tenantOf(servers.get(server, ServerTable.FUNCTION)),
                 functionOf(server),
                 name,
                 isForOperator ? address : name,
                 settings[0],
                 settings.length > 1 ? settings[1] : "",
+                servers.weight(server),
+                servers.get(server, ServerTable.MODELS),
                 isOffered(server),
                 servers.get(server, ServerTable.DETACHED) == 1,
                 stateOf(server, ready),
@@ -227,10 +247,8 @@ public final class ServerView {
         return state.functions.get(servers.get(server, ServerTable.FUNCTION), FunctionTable.NAME);
     }
 
-    private String tenantOf(final int server) {
+    String tenantOf(final int function) {
         return state.tenants.get(
-                state.functions.get(
-                        servers.get(server, ServerTable.FUNCTION), FunctionTable.TENANT),
-                TenantTable.NAME);
+                state.functions.get(function, FunctionTable.TENANT), TenantTable.NAME);
     }
 }

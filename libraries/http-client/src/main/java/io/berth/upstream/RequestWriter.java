@@ -34,7 +34,7 @@ public final class RequestWriter {
 
     public RequestWriter(final ServerAddress address) {
         this.address = address;
-        authority = address.uri().getRawAuthority();
+        authority = address.named().uri().getRawAuthority();
         path = address.uri().getRawPath();
     }
 
@@ -65,9 +65,18 @@ public final class RequestWriter {
         return whole(HttpMethod.GET, address.check(), headers, Unpooled.EMPTY_BUFFER);
     }
 
-    /** Returns the request for an Invoke or an event. */
+    /**
+     * Returns the request for an Invoke or an event, or null if its target, which may be empty, is
+     * invalid.
+     */
     public FullHttpRequest invoke(
-            final byte[] payload, final String requestId, final String traceId) {
+            final String target,
+            final byte[] payload,
+            final String requestId,
+            final String traceId) {
+        if (!target.isEmpty() && !isBelowPath(target)) {
+            return null;
+        }
         final HttpHeaders headers =
                 new DefaultHttpHeaders()
                         .add(HOST, authority)
@@ -76,7 +85,7 @@ public final class RequestWriter {
         addIfPlain(headers, "X-Amzn-Trace-Id", traceId.strip());
         return whole(
                 HttpMethod.POST,
-                path.isEmpty() ? "/" : path,
+                path.isEmpty() && target.isEmpty() ? "/" : path + target,
                 headers,
                 Unpooled.wrappedBuffer(payload));
     }
@@ -101,9 +110,8 @@ public final class RequestWriter {
             final String target,
             final HttpHeaders headers,
             final byte[] body) {
-        if (!isTarget(target)
-                || address.options().usesHttp2() && headers.get(HOST, "").contains("@")
-                || !path.isEmpty() && PARENT.matcher(target).lookingAt()) {
+        if (!isBelowPath(target)
+                || address.options().usesHttp2() && headers.get(HOST, "").contains("@")) {
             return null;
         }
         final String uri = path.isEmpty() ? target : path + target;
@@ -137,6 +145,10 @@ public final class RequestWriter {
         }
         return new DefaultFullHttpRequest(
                 HttpVersion.HTTP_1_1, method, uri, body, headers, EmptyHttpHeaders.INSTANCE, false);
+    }
+
+    private boolean isBelowPath(final String target) {
+        return isTarget(target) && (path.isEmpty() || !PARENT.matcher(target).lookingAt());
     }
 
     private static boolean isTarget(final String target) {

@@ -52,6 +52,7 @@ public final class ServerDialer {
 
     private final EventLoop loop;
     private final String host;
+    private final String certifiedHost;
     private final int port;
     private final boolean hasTls;
     private final boolean usesHttp2;
@@ -89,6 +90,7 @@ public final class ServerDialer {
         this.keptNs = keptNs;
         usesHttp2 = address.options().usesHttp2();
         host = address.host();
+        certifiedHost = address.named().host();
         port = address.port();
         isName = NetUtil.createByteArrayFromIpAddressString(host) == null;
         hasTls = address.uri().getScheme().equals("https");
@@ -315,7 +317,7 @@ public final class ServerDialer {
             @Override
             protected void initChannel(final Channel channel) {
                 if (hasTls) {
-                    final SslHandler handler = tls.newHandler(channel.alloc(), host, port);
+                    final SslHandler handler = tls.newHandler(channel.alloc(), certifiedHost, port);
                     handler.setHandshakeTimeout(timeoutNs, TimeUnit.NANOSECONDS);
                     channel.pipeline().addLast(handler);
                 }

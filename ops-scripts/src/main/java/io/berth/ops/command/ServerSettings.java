@@ -90,7 +90,8 @@ final class ServerSettings {
                         queueTimeout,
                         LONGEST,
                         before.queueTimeout()),
-                checked("--keep-alive is 1ms to 24h", keepAlive, LONGEST, before.keepAlive()));
+                checked("--keep-alive is 1ms to 24h", keepAlive, LONGEST, before.keepAlive()),
+                "");
     }
 
     private static Duration checked(

@@ -72,7 +72,7 @@ class RolesTest {
         final BorrowEncoder borrow =
                 new BorrowEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
         borrow.loansCount(1).next();
-        borrow.tenant("t").name("f");
+        borrow.tenant("t").name("f").team("").model("");
         return AccessTarget.before(AccessTarget.keys(holds, "w", caller, owner))
                 .test(session, Arrays.copyOf(buffer.byteArray(), borrow.limit()));
     }

@@ -3,9 +3,11 @@ package io.berth.simulation;
 import static io.berth.simulation.model.VirtualTime.MS;
 import static io.berth.simulation.model.VirtualTime.SECOND;
 
+import io.berth.client.loans.Lane;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.message.OperatorRequests.DeleteFunction;
 import io.berth.placement.message.OperatorRequests.SetTenant;
+import io.berth.placement.message.ServerRequests.ApplyPool;
 import io.berth.placement.message.ServerRequests.ChangeServer;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.ServerTable;
@@ -16,6 +18,7 @@ import io.berth.simulation.model.SimulationRandom;
 import io.berth.simulation.view.StateView;
 import io.berth.simulation.workload.FunctionCatalog;
 import io.berth.wire.PassThrough;
+import io.berth.wire.PoolSettings;
 import io.berth.wire.ServerLimits;
 import io.berth.wire.StickyKey;
 import java.util.List;
@@ -27,7 +30,8 @@ import java.util.stream.IntStream;
 /**
  * A seed with routing in which the clients are also front ends (rule 76). They borrow the slots of
  * one more function, which they call through seats as well. The checkers of the Raft log know
- * nothing of loans, so this class has its own checks instead.
+ * nothing of loans, so this class has its own checks instead. In every third seed the function is a
+ * pool with teams and models (rule 77).
  */
 public final class LoanSimulation {
     private static final String TENANT = "t2";
@@ -41,6 +45,12 @@ public final class LoanSimulation {
             IntStream.range(0, SLOTS.length)
                     .mapToObj(i -> SimulatedServers.urlOf(NAME, i))
                     .toList();
+    private static final List<String> MODELS = List.of("x", "y", "x y");
+    private static final List<PoolSettings.Team> TEAMS =
+            List.of(
+                    new PoolSettings.Team("open", 0, 1, 1),
+                    new PoolSettings.Team("limited", 2, 3, 1),
+                    new PoolSettings.Team("urgent", 0, 1, 0));
     private static final long TICK_NS = 2 * MS;
     private static final long ACTIVE_NS = 40 * SECOND;
     private static final long QUIET_NS = 240 * SECOND;
@@ -50,10 +60,12 @@ public final class LoanSimulation {
     private final SimulationRandom random;
     private final List<SimulatedFrontEnd> frontEnds;
     private final Map<String, Integer> outcomes = new TreeMap<>();
+    private final boolean isPool;
     private StateView view = StateView.EMPTY;
     private boolean isActive = true;
 
     private LoanSimulation(final long seed) {
+        isPool = seed % 3 == 0;
         // Seeds with CPUs have clients of an older release, which cannot borrow.
         final SimulationSettings settings =
                 SimulationSettings.withSeed(seed)
@@ -144,7 +156,13 @@ public final class LoanSimulation {
             }
             repair();
             while (last.isAwake() && last.open() < slots) {
-                last.request(FUNCTION, 0, true, 5 * SECOND);
+                last.request(
+                        isPool
+                                ? new Lane(FUNCTION, "open", ServerLimits.ANY_MODEL)
+                                : Lane.of(FUNCTION),
+                        0,
+                        true,
+                        5 * SECOND);
             }
             simulation.pass(SECOND);
         }
@@ -180,7 +198,27 @@ public final class LoanSimulation {
                 throw new CheckFailure(URLS.get(i) + " has more requests than slots: " + requests);
             }
         }
+        if (isPool && !world.checker.wasRestored()) {
+            checkTeamsAndModels();
+        }
         world.time.after(TICK_NS, this::tick);
+    }
+
+    private void checkTeamsAndModels() {
+        int limited = 0;
+        for (int i = 0; i < SLOTS.length; i++) {
+            final String models = MODELS.get(i) + ServerLimits.ANY_MODEL;
+            for (final SimulatedFrontEnd frontEnd : frontEnds) {
+                limited += frontEnd.requestsAt(URLS.get(i), lane -> lane.team().equals("limited"));
+                if (frontEnd.requestsAt(URLS.get(i), lane -> !models.contains(lane.model())) > 0) {
+                    throw new CheckFailure(
+                            URLS.get(i) + " has a request for a model that it lacks");
+                }
+            }
+        }
+        if (limited > TEAMS.get(1).slots()) {
+            throw new CheckFailure("a team has more requests than its limit: " + limited);
+        }
     }
 
     /** Busy and calm periods alternate, so that slots are both kept and contended. */
@@ -190,7 +228,12 @@ public final class LoanSimulation {
             final long longestNs =
                     random.perMille(10) ? 15 * SECOND : random.perMille(500) ? 4 * MS : 300 * MS;
             frontEnd.request(
-                    FUNCTION,
+                    isPool
+                            ? new Lane(
+                                    FUNCTION,
+                                    TEAMS.get(random.below(TEAMS.size())).name(),
+                                    MODELS.get(random.below(2)))
+                            : Lane.of(FUNCTION),
                     random.perMille(300) ? StickyKey.hash("key-" + random.below(6)) : 0,
                     random.perMille(800),
                     random.between(MS, longestNs));
@@ -206,7 +249,13 @@ public final class LoanSimulation {
         switch (random.below(8)) {
             case 0 -> change(ServerAction.DRAIN, server, 0);
             case 1 -> change(ServerAction.DETACH, server, 0);
-            case 2, 3 -> change(ServerAction.ATTACH, 2, (int) random.between(1, SLOTS[2]));
+            case 2, 3 -> {
+                if (isPool) {
+                    apply((int) random.between(1, SLOTS[2]));
+                } else {
+                    change(ServerAction.ATTACH, 2, (int) random.between(1, SLOTS[2]));
+                }
+            }
             default -> repair();
         }
     }
@@ -231,9 +280,38 @@ public final class LoanSimulation {
                         0,
                         0,
                         ""));
+        if (isPool) {
+            apply(SLOTS[2]);
+        }
         for (int i = 0; i < SLOTS.length; i++) {
-            change(ServerAction.ATTACH, i, SLOTS[i]);
+            if (!isPool) {
+                change(ServerAction.ATTACH, i, SLOTS[i]);
+            }
             change(ServerAction.UNDRAIN, i, 0);
+        }
+    }
+
+    private void apply(final int lastSlots) {
+        final List<PoolSettings.Server> servers =
+                IntStream.range(0, SLOTS.length)
+                        .mapToObj(
+                                i ->
+                                        new PoolSettings.Server(
+                                                URLS.get(i),
+                                                i == 1 ? "" : "/health",
+                                                i == 2 ? lastSlots : SLOTS[i],
+                                                1 + i,
+                                                MODELS.get(i),
+                                                false))
+                        .toList();
+        final PoolSettings pool =
+                new PoolSettings(2 * SECOND, FunctionSettings.NONE_RESERVED, 20, servers, TEAMS);
+        final int tenant = state().tenantsByName.getValue(TENANT);
+        final String document = tenant < 0 ? "" : state().tenants.document(tenant);
+        if (world.heart.featureLevel() >= ServerLimits.POOL_LEVEL) {
+            world.operator.say(
+                    (session, id) ->
+                            new ApplyPool(session, id, pool, TENANT, NAME, document, document));
         }
     }
 

@@ -4,6 +4,7 @@ import static io.berth.simulation.model.VirtualTime.MS;
 import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.client.loans.Borrowing;
+import io.berth.client.loans.Lane;
 import io.berth.client.loans.LentServer;
 import io.berth.client.loans.SlotRequest;
 import io.berth.client.protocol.ClientProtocol;
@@ -15,6 +16,7 @@ import io.berth.simulation.model.SimulationRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** The real {@link Borrowing} in a simulated client, and its requests as the servers see them. */
 final class SimulatedFrontEnd {
@@ -38,12 +40,19 @@ final class SimulatedFrontEnd {
         private final Borrowing owner = borrowing;
         private final long arrivedAtNs = world.time.nowNs();
         private final long takesNs;
+        private final Lane lane;
         private LentServer server;
         private long begunNs;
         private long endNs;
 
-        private Request(final long keyHash, final boolean mayWait, final long takesNs) {
-            super(keyHash, WAIT_NS, mayWait);
+        private Request(
+                final Lane lane, final long keyHash, final boolean mayWait, final long takesNs) {
+            super(
+                    keyHash,
+                    lane.team().isEmpty() ? NO_HOME_WAIT : random.below(3) * 100 * MS,
+                    WAIT_NS,
+                    mayWait);
+            this.lane = lane;
             this.takesNs = takesNs;
         }
 
@@ -86,11 +95,10 @@ final class SimulatedFrontEnd {
         return client.isResponsive() && protocol == client.protocol;
     }
 
-    void request(
-            final String function, final long keyHash, final boolean mayWait, final long takesNs) {
-        final Request request = new Request(keyHash, mayWait, takesNs);
+    void request(final Lane lane, final long keyHash, final boolean mayWait, final long takesNs) {
+        final Request request = new Request(lane, keyHash, mayWait, takesNs);
         waiting.add(request);
-        final LentServer server = borrowing.take(function, request, client.localNowNs());
+        final LentServer server = borrowing.take(lane, request, client.localNowNs());
         if (server != null) {
             request.onSlot(server);
         }
@@ -110,10 +118,17 @@ final class SimulatedFrontEnd {
     }
 
     int requestsAt(final String url) {
+        return requestsAt(url, lane -> true);
+    }
+
+    /** Counts the requests of some lanes that a server works on. */
+    int requestsAt(final String url, final Predicate<Lane> counts) {
         int count = 0;
         for (final Request one : sent) {
             count +=
-                    one.endNs > world.time.nowNs() && one.server.address().url().equals(url)
+                    one.endNs > world.time.nowNs()
+                                    && one.server.shared().address().url().equals(url)
+                                    && counts.test(one.lane)
                             ? 1
                             : 0;
         }

@@ -199,9 +199,13 @@ public final class Catalog {
     /** Like {@link #delete}, but only warns if the event settings remain. */
     public void deleteRegardless(final FunctionName name) {
         if (name.qualifier() == null) {
+            final FunctionInfo before = NameText.isPossible(name.name()) ? find(name) : null;
             require(
                     name,
                     admin.change(client -> client.deleteFunction(name.tenant(), name.name())));
+            if (before != null && before.settings().takesHttp()) {
+                ServerFunctions.forgetPool(this, name);
+            }
         } else {
             change(name, Catalog::deletion);
         }

@@ -4,6 +4,7 @@ import io.berth.aws.FunctionName;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.errors.UserError;
+import io.berth.routes.Pool;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.PassThrough;
 import java.time.Duration;
@@ -66,6 +67,15 @@ public final class ServerFunctions {
                                                                                         0]
                                                                                         .equals(
                                                                                                 function)))));
+    }
+
+    /** Keeps a later function of this name from inheriting the keys of a deleted pool. */
+    static void forgetPool(final Catalog catalog, final FunctionName name) {
+        FunctionFiles.access(
+                () -> {
+                    new PoolCatalog(catalog.storage).put(name.tenant(), name.name(), Pool.PLAIN);
+                    return null;
+                });
     }
 
     /** Returns the error for an attempt to give such a function code, or what belongs to code. */

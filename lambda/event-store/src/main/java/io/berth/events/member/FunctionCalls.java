@@ -142,7 +142,11 @@ final class FunctionCalls implements AutoCloseable {
         }
         return RunResult.of(
                 switch (Invocation.why(result)) {
-                    case UNKNOWN_FUNCTION, UNKNOWN_TENANT, INVALID_ARGUMENT, TENANT_ID ->
+                    case UNKNOWN_FUNCTION,
+                            UNKNOWN_TENANT,
+                            INVALID_ARGUMENT,
+                            TENANT_ID,
+                            POOL_IS_SHARED ->
                             RunResult.Kind.NO_FUNCTION;
                     case FUNCTION_DISABLED -> RunResult.Kind.NO_CONCURRENCY;
                     case PAYLOAD_TOO_LARGE -> RunResult.Kind.TOO_LARGE;

@@ -28,11 +28,13 @@ class LoanMutantsTest {
             every borrower to end | Borrowers | : borrowers.get(borrower, BorrowerTable.EXPIRES_AT_NS); | : Long.MAX_VALUE / 2;
             beyond its deadline | loans/Borrower | refuseLate(nowNs, session.obstacle()); | ;
             waits in vain | ServerSlots | yieldUnusedSeat(seated); } return best; | } return NONE;
+            more requests than its limit | PoolQueue | : teams.room(teamOf(borrower)); | : Integer.MAX_VALUE;
+            a model that it lacks | state/ServerTable | return models.isEmpty(); | return true;
             """)
     void shouldBeCaughtByItsCheck(
             final String check, final String file, final String original, final String replacement)
             throws Exception {
-        final Path source = (file.contains("/") ? CLIENT : HEART).resolve(file + ".java");
+        final Path source = (file.startsWith("loans/") ? CLIENT : HEART).resolve(file + ".java");
         final Mutant mutant = new Mutant(file, "76", source, original, replacement, check, null);
         final Method run =
                 new MutantClassLoader(COMPILER.compile(mutant), getClass().getClassLoader())

@@ -15,6 +15,7 @@ import io.berth.front.host.Tenants;
 import io.berth.front.invoke.RecursionPolicies;
 import io.berth.front.lookup.LeaderWatch;
 import io.berth.front.lookup.Lookups;
+import io.berth.front.pool.ServedPool;
 import io.berth.front.url.UrlDirectory;
 import io.berth.front.url.UrlSettings;
 import java.util.Set;
@@ -25,6 +26,7 @@ public final class FunctionDirectory {
     private final Catalog catalog;
     private final UrlDirectory urls;
     private final SiteCatalog sites;
+    private final PoolDirectory pools;
     private final Lookups<TenantHost, HostContent> hosts;
     private final Tenants tenants;
     private final RecursionPolicies recursion;
@@ -37,12 +39,13 @@ public final class FunctionDirectory {
         lists = new FunctionPages(catalog);
         recursion = new RecursionPolicies(this::recursionOf, leader);
         sites = new SiteCatalog(catalog.storage, true);
+        pools = new PoolDirectory(catalog.storage);
         tenants = new Tenants(this::tenantNames, leader);
         hosts =
                 new Lookups<>(
                         "hosts",
                         TenantHost::tenant,
-                        new HostFinder(catalog, lists, sites, leader)::find,
+                        new HostFinder(catalog, lists, sites, pools, leader)::find,
                         leader);
     }
 
@@ -95,22 +98,30 @@ public final class FunctionDirectory {
     }
 
     private UrlDirectory.Entry findUrl(final FunctionName function) {
-        return entryOf(catalog, catalog.read(function));
+        return entryOf(catalog, pools, catalog.read(function));
     }
 
     /** Returns the ID and settings of the function's URL, or null if it has no URL. */
-    static UrlDirectory.Entry entryOf(final Catalog catalog, final StoredFunction function) {
+    static UrlDirectory.Entry entryOf(
+            final Catalog catalog, final PoolDirectory pools, final StoredFunction function) {
         final StoredUrl url = function.url();
-        return url.exists()
-                ? new UrlDirectory.Entry(
-                        url.id(),
-                        new UrlSettings(
-                                url.isPublic(),
-                                url.isStreamed(),
-                                url.cors(),
-                                takesHttp(catalog, function),
-                                url.lacksPermission()))
-                : null;
+        if (!url.exists()) {
+            return null;
+        }
+        final boolean takesHttp = takesHttp(catalog, function);
+        final ServedPool pool =
+                takesHttp
+                        ? pools.read(function.name().tenant()).pools().get(function.name().name())
+                        : null;
+        return new UrlDirectory.Entry(
+                url.id(),
+                new UrlSettings(
+                        url.isPublic(),
+                        url.isStreamed(),
+                        url.cors(),
+                        takesHttp,
+                        url.lacksPermission(),
+                        pool));
     }
 
     private static boolean takesHttp(final Catalog catalog, final StoredFunction function) {

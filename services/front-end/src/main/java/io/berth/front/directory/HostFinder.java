@@ -31,6 +31,7 @@ final class HostFinder {
     private final Catalog catalog;
     private final FunctionPages lists;
     private final SiteCatalog sites;
+    private final PoolDirectory pools;
     private final LeaderWatch leader;
     private final Map<String, Sites> byTenant = new ConcurrentHashMap<>();
 
@@ -50,7 +51,9 @@ final class HostFinder {
             final Catalog catalog,
             final FunctionPages lists,
             final SiteCatalog sites,
+            final PoolDirectory pools,
             final LeaderWatch leader) {
+        this.pools = pools;
         this.catalog = catalog;
         this.lists = lists;
         this.sites = sites;
@@ -87,7 +90,8 @@ final class HostFinder {
     }
 
     private Sites sitesOf(final String tenant) {
-        final String digest = catalog.admin.ask(admin -> admin.documents().read(tenant));
+        final PoolDirectory.Snapshot document = pools.read(tenant);
+        final String digest = document.digest();
         final Sites before = byTenant.getOrDefault(tenant, new Sites("", Map.of(), Map.of()));
         if (before.digest.equals(digest)) {
             return before;
@@ -98,8 +102,8 @@ final class HostFinder {
                 final ServedSite former = before.byName.get(site.name());
                 final ServedSite served =
                         former != null && former.site().equals(site)
-                                ? former
-                                : new ServedSite(tenant, site);
+                                ? former.with(document.pools())
+                                : new ServedSite(tenant, site).with(document.pools());
                 now.byName.put(site.name(), served);
                 site.hosts().forEach(name -> now.byHost.putIfAbsent(name, served));
             }
@@ -146,7 +150,7 @@ final class HostFinder {
         }
         return new HostContent.OfUrl(
                 new FunctionUrl(function.name(), url.id()),
-                FunctionDirectory.entryOf(catalog, function).settings(),
+                FunctionDirectory.entryOf(catalog, pools, function).settings(),
                 isGuessed);
     }
 }

@@ -11,6 +11,7 @@ import io.berth.control.activity.FunctionMetrics;
 import io.berth.control.activity.FunctionVersion;
 import io.berth.control.activity.Increment;
 import io.berth.control.requests.HttpQuery;
+import io.berth.front.pool.PoolMeter;
 import io.berth.front.proxy.ProxyErrors;
 import io.berth.metrics.Samples;
 import java.util.ArrayList;
@@ -30,6 +31,8 @@ public final class ServerMeter implements AutoCloseable {
 
     /** An entry changes only inside {@code compute}, so its removal cannot miss a request. */
     private final Map<FunctionName, Counts> open = new ConcurrentHashMap<>();
+
+    public final PoolMeter pools = new PoolMeter();
 
     private final ActivityBook activity = new ActivityBook(System::currentTimeMillis);
     private final FunctionMetrics metrics = new FunctionMetrics();
@@ -91,6 +94,7 @@ public final class ServerMeter implements AutoCloseable {
     /** Adds metrics that name tenants, which only operators may see. */
     public void collect(final Samples samples) {
         metrics.collect(samples);
+        pools.collect(samples);
     }
 
     private void run() {

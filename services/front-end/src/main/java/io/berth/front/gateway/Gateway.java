@@ -1,9 +1,11 @@
 package io.berth.front.gateway;
 
 import io.berth.front.http.Caller;
+import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.jwt.TokenVerifier;
+import io.berth.front.pool.ServedPool;
 import io.berth.front.url.CorsHeaders;
 import io.berth.front.url.EventContext;
 import io.berth.front.url.EventV1;
@@ -86,7 +88,14 @@ public final class Gateway {
                 () -> authorize(request, site, path, match),
                 refusal ->
                         CorsHeaders.add(
-                                match.route().cors(), request, GatewayErrors.responseTo(refusal)));
+                                match.route().cors(),
+                                request,
+                                responseTo(refusal, site.pools().get(match.route().function()))));
+    }
+
+    private static Response responseTo(final LambdaError refusal, final ServedPool pool) {
+        final Response response = GatewayErrors.responseTo(refusal);
+        return pool == null ? response : pool.inOwnProtocol(response);
     }
 
     private CompletableFuture<Response> authorize(
@@ -161,7 +170,12 @@ public final class Gateway {
         final String key = RequestKeys.valueOf(route.stickyKey(), request, context);
         final CompletableFuture<Response> answer =
                 route.format() == PayloadFormat.HTTP
-                        ? calls.pass(request, site.function(route.function()), key, context)
+                        ? calls.pass(
+                                request,
+                                site.function(route.function()),
+                                site.pools().get(route.function()),
+                                key,
+                                context)
                         : calls.answer(
                                 request,
                                 site.function(route.function()),

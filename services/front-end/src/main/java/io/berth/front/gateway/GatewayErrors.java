@@ -41,7 +41,7 @@ public final class GatewayErrors {
             return responseTo(of(503, error.getMessage()));
         }
         // A route without its function is the site's fault, and a 404 would blame the caller.
-        return error.status() == 404
+        return error.status() == 404 && !error.hasOwnResponse()
                 ? responseTo(of(500, "The route's function does not exist"))
                 : error.response();
     }

@@ -1,14 +1,10 @@
 package io.berth.front.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.front.http.Request;
 import io.berth.front.url.EventContext;
-import io.berth.json.Json;
 import io.berth.routes.KeySource;
 import io.berth.wire.TenantIds;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -55,7 +51,7 @@ final class RequestKeys {
             case CLAIM ->
                     context.authorizer() == null
                             ? List.of()
-                            : List.of(claim(context.authorizer(), source.name()));
+                            : List.of(context.authorizer().claim(source.name()));
         };
     }
 
@@ -70,16 +66,5 @@ final class RequestKeys {
             }
         }
         return values;
-    }
-
-    private static String claim(final EventContext.Consent consent, final String name) {
-        try {
-            final JsonNode said = Json.MAPPER.readTree(consent.json());
-            return said.path("claims")
-                    .path(name)
-                    .asText(name.equals("principalId") ? said.path(name).asText() : "");
-        } catch (final IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
     }
 }

@@ -3,6 +3,7 @@ package io.berth.front.gateway;
 import io.berth.aws.Arn;
 import io.berth.aws.FunctionName;
 import io.berth.control.requests.RouteName;
+import io.berth.front.pool.ServedPool;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.RouteTree;
 import io.berth.routes.Site;
@@ -14,6 +15,7 @@ import java.util.Map;
  *
  * @param names those under which requests are counted, by the identity of their route.
  * @param unrouted the name for requests that match no route.
+ * @param pools the tenant's, by function.
  */
 public record ServedSite(
         String tenant,
@@ -21,7 +23,8 @@ public record ServedSite(
         RouteTree routes,
         SiteCors cors,
         Map<HttpRoute, RouteName> names,
-        RouteName unrouted) {
+        RouteName unrouted,
+        Map<String, ServedPool> pools) {
     public ServedSite(final String tenant, final Site site) {
         this(tenant, site, new RouteTree(site));
     }
@@ -33,7 +36,12 @@ public record ServedSite(
                 routes,
                 new SiteCors(site, routes),
                 namesOf(tenant, site),
-                new RouteName(tenant, site.name(), RouteName.NO_ROUTE, ""));
+                new RouteName(tenant, site.name(), RouteName.NO_ROUTE, ""),
+                Map.of());
+    }
+
+    public ServedSite with(final Map<String, ServedPool> others) {
+        return new ServedSite(tenant, site, routes, cors, names, unrouted, others);
     }
 
     private static Map<HttpRoute, RouteName> namesOf(final String tenant, final Site site) {

@@ -115,20 +115,21 @@ public final class HostRoutes {
                         content -> {
                             if (content instanceof final HostContent.OfUrl url) {
                                 return confined(
+                                        request,
                                         url.url().function().tenant(),
                                         urls.answer(request, url.url(), "", url.settings()));
                             }
                             final ServedSite site = ((HostContent.OfSite) content).site();
-                            return confined(site.tenant(), gateway.serve(request, site));
+                            return confined(request, site.tenant(), gateway.serve(request, site));
                         });
     }
 
     private CompletableFuture<Response> confined(
-            final String tenant, final CompletableFuture<Response> answer) {
+            final Request request, final String tenant, final CompletableFuture<Response> answer) {
         return answer.thenApply(
                 response -> {
                     confineCookies(tenant, response);
-                    return response;
+                    return request.withCallId(response);
                 });
     }
 

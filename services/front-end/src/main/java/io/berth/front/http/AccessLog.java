@@ -227,7 +227,15 @@ public final class AccessLog implements AutoCloseable {
                     .put("queueUs", passed.queuedNs / 1_000)
                     .put("totalUs", Math.max(passed.totalNs, entry.tookNs) / 1_000)
                     .put("server", passed.server)
-                    .put("reason", shorten(passed.reason));
+                    .put("reason", shorten(passed.reason))
+                    .put("callId", passed.id)
+                    .put("team", passed.team)
+                    .put("model", shorten(passed.model));
+            if (passed.tokens != null) {
+                line.put("promptTokens", passed.tokens.prompt())
+                        .put("cachedTokens", passed.tokens.cached())
+                        .put("completionTokens", passed.tokens.completion());
+            }
         }
         return line.removeNulls();
     }

@@ -427,6 +427,12 @@ public final class Exchange implements Invocation.CallerWatch {
         }
     }
 
+    /** Like {@link #readWholeBody()}, with another limit than the route's. A passage may follow. */
+    public CompletableFuture<Void> readWholeBody(final int maxLength) {
+        upload.allow(maxLength);
+        return readWholeBody();
+    }
+
     /** Reads all of the body into {@link Request#body}, or fails with a {@link LambdaError}. */
     public CompletableFuture<Void> readWholeBody() {
         passage = null;

@@ -205,7 +205,7 @@ public final class LambdaError extends RuntimeException {
         return this;
     }
 
-    boolean hasOwnResponse() {
+    public boolean hasOwnResponse() {
         return inOtherProtocol != null;
     }
 
@@ -234,7 +234,8 @@ public final class LambdaError extends RuntimeException {
             body.put("Type", status < 500 ? "User" : "Service");
         }
         body.put(CAPITAL_MESSAGE.contains(type) ? "Message" : "message", getMessage());
-        return Response.json(status, body).header(ERROR_TYPE, type);
+        final Response response = Response.json(status, body).header(ERROR_TYPE, type);
+        return status == 503 ? response.header("Retry-After", "1") : response;
     }
 
     /** An overload brings more of these than results, so they use no JSON tree and no pattern. */

@@ -327,6 +327,16 @@ public final class Request {
         return invocationId;
     }
 
+    /** Gives the response the ID that {@code berth explain} takes, if the request has one. */
+    public Response withCallId(final Response response) {
+        if (passed != null && passed.id != null) {
+            response.headers().set(Response.CALL_ID, passed.id);
+        } else if (invocationId != 0) {
+            response.headers().set(Response.CALL_ID, Long.toUnsignedString(invocationId));
+        }
+        return response;
+    }
+
     /** Returns the end of that call, or null if there was none. */
     public CompletableFuture<CallEnding> callEnd() {
         return callEnd;

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 public final class Response {
     public static final String JSON = "application/json";
     public static final AsciiString REQUEST_ID = AsciiString.cached("x-amzn-RequestId");
+    public static final AsciiString CALL_ID = AsciiString.cached("X-Berth-Call-Id");
     private static final byte[] NOTHING = {};
     private static final Pattern POSITIVE = Pattern.compile("[1-9]\\d{0,17}");
 
@@ -44,7 +45,7 @@ public final class Response {
         return new Response(status, headers);
     }
 
-    boolean isPassed() {
+    public boolean isPassed() {
         return isPassed;
     }
 

@@ -7,7 +7,7 @@ import java.util.Arrays;
 final class Upload {
     private final Account account;
     private final Endpoint route;
-    private final int maxLength;
+    private int maxLength;
     private final long announced;
     private int expected;
     private byte[] bytes = {};
@@ -30,6 +30,10 @@ final class Upload {
         }
     }
 
+    void allow(final int length) {
+        maxLength = length;
+    }
+
     /** Prepares for all of the body, or throws if that is too large. */
     void checkAnnounced() {
         check(announced);
@@ -38,7 +42,9 @@ final class Upload {
 
     private void check(final long wanted) {
         if (wanted > maxLength) {
-            throw route.tooLarge();
+            throw maxLength == route.maxBody()
+                    ? route.tooLarge()
+                    : LambdaError.tooLarge("The body must have at most " + maxLength + " bytes.");
         }
     }
 

@@ -32,7 +32,6 @@ import java.util.function.Predicate;
 public final class InvokeRoutes {
     private static final AsciiString EXECUTED_VERSION =
             AsciiString.cached("X-Amz-Executed-Version");
-    private static final AsciiString CALL_ID = AsciiString.cached("X-Berth-Call-Id");
 
     private final Invoker invoker;
     private final Streams streams;
@@ -141,7 +140,8 @@ public final class InvokeRoutes {
                             return result.invocationId() == 0
                                     ? response
                                     : response.header(
-                                            CALL_ID, CallId.of(result.invocationId()).toString());
+                                            Response.CALL_ID,
+                                            CallId.of(result.invocationId()).toString());
                         });
     }
 

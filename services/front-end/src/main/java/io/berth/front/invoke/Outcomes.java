@@ -40,6 +40,7 @@ public final class Outcomes {
                     LambdaError.tooLarge(
                             result.message()
                                     + "; 'berth policy set --max-payload' raises the cluster's limit.");
+            case POOL_IS_SHARED -> LambdaError.invalidParameter(result.message());
             case TENANT_ID -> tenantIdMismatch(result.limitAllowed() == 1);
             case CANCELLED -> LambdaError.conflict("The call was cancelled before it started.");
             case FUNCTION_CONCURRENCY, FUNCTION_DISABLED ->
@@ -47,6 +48,7 @@ public final class Outcomes {
             case TENANT_CONCURRENCY,
                     UNRESERVED_CONCURRENCY,
                     TENANT_QUEUE_FULL,
+                    TEAM_CONCURRENCY,
                     TENANT_MEMORY,
                     FAIR_SHARE,
                     NO_CAPACITY,

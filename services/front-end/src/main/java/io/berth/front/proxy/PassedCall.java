@@ -1,9 +1,11 @@
 package io.berth.front.proxy;
 
+import io.berth.client.loans.Lane;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.Rejection;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
+import io.berth.front.pool.PoolRequest;
 
 /**
  * A request for a function's servers, and what becomes of it. Its methods run on the request's
@@ -13,14 +15,16 @@ public interface PassedCall {
     /** Returns the request, whose headers are the end-to-end ones that the server gets. */
     Request request();
 
-    /** Returns {@code tenant/function}. */
-    String function();
+    Lane lane();
+
+    /** Returns null unless the function is a pool with settings for front ends. */
+    PoolRequest pooled();
 
     /** Returns the path and the query that the server gets. */
     String target();
 
-    /** Returns the sticky key, or the empty text. */
-    String key();
+    /** Returns the hash of the sticky key, or 0. */
+    long keyHash();
 
     /** Returns whether the caller has asked for a WebSocket. */
     boolean isUpgrade();

@@ -1,19 +1,22 @@
 package io.berth.front.proxy;
 
+import io.berth.client.loans.Lane;
 import io.berth.client.loans.LentServer;
 import io.berth.client.loans.SlotRequest;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.Rejection;
 import io.berth.front.http.Exchange;
+import io.berth.front.http.LambdaError;
 import io.berth.front.http.PassRecord;
 import io.berth.front.http.Passage;
 import io.berth.front.http.Request;
+import io.berth.front.pool.PoolRequest;
 import io.berth.schemas.protocol.ServerReport;
 import io.berth.upstream.AbandonedRequest;
 import io.berth.upstream.RequestWriter;
 import io.berth.upstream.ServerConnection;
 import io.berth.upstream.ServerDialer;
-import io.berth.wire.StickyKey;
+import io.berth.wire.PassId;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.DefaultHttpContent;
@@ -55,14 +58,20 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
     private final PassedCall call;
     private final Request request;
     private final Exchange exchange;
-    private final PassRecord record = new PassRecord();
+    private final PassRecord record;
+
+    /** Null unless the function is a pool with settings for front ends. */
+    private final PoolRequest pooled;
+
     private final PassedResponse response;
 
     private int attempts;
     private long askedNs;
 
-    /** Null unless it holds a slot. */
+    /** These two are null unless it holds a slot. */
     private LoopPool pool;
+
+    private LentServer loan;
 
     private ServerConnection connection;
     private AbandonedRequest abandoned;
@@ -76,7 +85,13 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
     private long activeNs;
 
     ProxiedRequest(final Proxy proxy, final LoopState state, final PassedCall call) {
-        super(StickyKey.hash(call.key()), proxy.waitNs, proxy.mayWait);
+        super(
+                call.keyHash(),
+                call.pooled() == null ? NO_HOME_WAIT : call.pooled().homeWaitNs(),
+                proxy.waitNs,
+                proxy.mayWait);
+        pooled = call.pooled();
+        record = pooled == null ? new PassRecord() : pooled.record();
         this.proxy = proxy;
         this.state = state;
         this.call = call;
@@ -87,7 +102,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
 
     void start() {
         final long nowNs = System.nanoTime();
-        if (!proxy.borrowing.mayBorrow(call.function(), nowNs)) {
+        if (!proxy.borrowing.mayBorrow(call.lane().function(), nowNs)) {
             call.passToWorker();
             return;
         }
@@ -104,7 +119,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
 
     private void ask(final long nowNs) {
         askedNs = nowNs;
-        final LentServer server = proxy.borrowing.take(call.function(), this, nowNs);
+        final LentServer server = proxy.borrowing.take(call.lane(), this, nowNs);
         if (server != null) {
             begin(server, nowNs);
         }
@@ -129,6 +144,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
         if (response.decide()) {
             record.queuedNs += System.nanoTime() - askedNs;
             record.reason = reason.name();
+            identify(0);
             call.refuse(reason, details);
         }
     }
@@ -142,12 +158,20 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
 
     private void begin(final LentServer server, final long nowNs) {
         record.queuedNs += response.isClosed() ? 0 : nowNs - askedNs;
-        pool = ServerPool.of(server).on(state);
+        pool = ServerPool.of(server.shared()).on(state);
+        loan = server;
+        identify(server.number());
+        final LambdaError revocation = pooled == null ? null : pooled.revocation();
         sentNs = nowNs;
         activeNs = nowNs;
         state.add(this);
         if (response.isClosed()) {
             release(ServerReport.NONE, nowNs);
+        } else if (revocation != null) {
+            release(ServerReport.NONE, nowNs);
+            response.decide();
+            record.reason = "its key was revoked while it waited";
+            call.respond(revocation.response());
         } else if (!proxy.mayDial(pool.pool)) {
             release(ServerReport.NONE, nowNs);
             leaveAllToWorkers(nowNs, "its servers are on the workers' loopback address");
@@ -162,6 +186,23 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
         }
     }
 
+    private void identify(final int server) {
+        final Lane lane = call.lane();
+        record.id =
+                new PassId(
+                                System.currentTimeMillis()
+                                        - TimeUnit.NANOSECONDS.toMillis(record.queuedNs),
+                                TimeUnit.NANOSECONDS.toMicros(record.queuedNs),
+                                PassId.hashOf(lane.function()),
+                                PassId.hashOf(lane.team()),
+                                PassId.hashOf(lane.model()),
+                                ahead(),
+                                cause(),
+                                server,
+                                preferred() == null ? 0 : preferred().number())
+                        .toString();
+    }
+
     /** Frees the slot of a request that the server has not got. */
     private void release(final ServerReport report, final long nowNs) {
         release(-1, false, report, nowNs);
@@ -170,14 +211,16 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
     private void release(
             final long tookNs, final boolean isWhole, final ServerReport report, final long nowNs) {
         final LoopPool used = pool;
+        final LentServer server = loan;
         state.remove(this);
         pool = null;
+        loan = null;
         if (connection != null) {
             used.giveBack(connection, nowNs);
             connection = null;
         }
-        proxy.borrowing.release(used.pool.server, tookNs, isWhole, report, nowNs);
-        if (used.pool.idleNs() == 0 && !used.pool.server.isHeld()) {
+        proxy.borrowing.release(server, tookNs, isWhole, report, nowNs);
+        if (used.pool.idleNs() == 0 && !server.isHeld()) {
             used.closeUnused(nowNs, 0);
         }
     }
@@ -185,8 +228,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
     // ---- the request
 
     private void connect() {
-        final LoopPool dialing = pool;
-        final Future<ServerConnection> opened = dialing.open();
+        final Future<ServerConnection> opened = pool.open();
         opened.addListener(
                 done -> {
                     final long nowNs = System.nanoTime();
@@ -195,7 +237,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
                         return;
                     }
                     connection = opened.getNow();
-                    if (response.isClosed() || dialing.pool.server.isOver(nowNs)) {
+                    if (response.isClosed() || loan.isOver(nowNs)) {
                         connection.close();
                         release(ServerReport.NONE, nowNs);
                         response.fail(ProxyErrors.BAD_GATEWAY, ProxyErrors.LEASE);
@@ -207,15 +249,17 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
     }
 
     private void onUnreachable(final String why, final long nowNs) {
-        final LentServer server = pool.pool.server;
-        final boolean isOnlyHere = proxy.borrowing.isOnlyUnreachableHere(server);
+        final String url = pool.pool.address.url();
+        final boolean isOnlyHere =
+                proxy.borrowing.isOnlyUnreachableHere(loan)
+                        && (pooled == null || pooled.mayUseWorker());
         release(ServerReport.UNREACHABLE, nowNs);
         endUnsent(nowNs);
         if (response.isClosed()) {
             return;
         }
         if (isOnlyHere) {
-            leaveAllToWorkers(nowNs, "it cannot connect to " + server.address().url() + ": " + why);
+            leaveAllToWorkers(nowNs, "it cannot connect to " + url + ": " + why);
         } else if (++attempts < ATTEMPTS) {
             ask(nowNs);
         } else {
@@ -232,14 +276,14 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
     }
 
     private void leaveAllToWorkers(final long nowNs, final String why) {
-        if (proxy.borrowing.mayBorrow(call.function(), nowNs)) {
+        if (proxy.borrowing.mayBorrow(call.lane().function(), nowNs)) {
             proxy.log.accept(
                     "passes the requests of "
-                            + call.function()
+                            + call.lane().function()
                             + " through workers for a minute, because "
                             + why);
         }
-        proxy.borrowing.leaveToWorkers(call.function(), nowNs + UNREACHABLE_NS);
+        proxy.borrowing.leaveToWorkers(call.lane().function(), UNREACHABLE_NS, nowNs);
         leaveToWorker();
     }
 
@@ -344,6 +388,9 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
     @Override
     public void onContent(final HttpContent part) {
         record.responseBytes += part.content().readableBytes();
+        if (readsResponse()) {
+            pooled.onContent(part.content());
+        }
         if (part instanceof LastHttpContent) {
             // The slot is free before the caller has its response, and can send the next request.
             endAtServer(true, response.status() >= 500, System.nanoTime());
@@ -360,10 +407,16 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
 
     private void splice() {
         final Channel caller =
-                isRelaying() && connection.maySplice() ? exchange.flushToSocket() : null;
+                isRelaying() && connection.maySplice() && !readsResponse()
+                        ? exchange.flushToSocket()
+                        : null;
         if (caller != null && isRelaying()) {
             record.responseBytes += connection.spliceTo(caller);
         }
+    }
+
+    private boolean readsResponse() {
+        return pooled != null && pooled.readsResponse();
     }
 
     private boolean isRelaying() {
@@ -443,7 +496,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
                     new AbandonedRequest(
                             connection,
                             pool.pool.address.options().cancels(),
-                            pool.pool.server.timeoutNs(),
+                            loan.timeoutNs(),
                             AbandonedRequest.LONGEST_WAIT_NS,
                             this::onAbandonedEnd);
         }
@@ -468,12 +521,11 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
 
     boolean isDue(final long nowNs) {
         return connection != null
-                && (pool.pool.server.isOver(nowNs)
-                        || abandoned == null && nowNs - activeNs >= limitNs());
+                && (loan.isOver(nowNs) || abandoned == null && nowNs - activeNs >= limitNs());
     }
 
     private long limitNs() {
-        final long timeoutNs = pool.pool.server.timeoutNs();
+        final long timeoutNs = loan.timeoutNs();
         if (response.status() == 0) {
             return exchange.awaitsContinue() ? Math.min(CONTINUE_NS, timeoutNs) : timeoutNs;
         }
@@ -485,7 +537,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
         if (connection == null) {
             return;
         }
-        if (isStopping || pool.pool.server.isOver(nowNs)) {
+        if (isStopping || loan.isOver(nowNs)) {
             if (abandoned != null) {
                 abandoned.cancel();
             }

@@ -1,6 +1,6 @@
 package io.berth.front.proxy;
 
-import io.berth.client.loans.LentServer;
+import io.berth.client.loans.SharedServer;
 import io.berth.schemas.protocol.ServerReport;
 import io.berth.upstream.ErrorStreak;
 import io.berth.upstream.RequestWriter;
@@ -18,7 +18,7 @@ final class ServerPool {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long LONGEST_IDLE_NS = TimeUnit.MINUTES.toNanos(1);
 
-    final LentServer server;
+    final SharedServer server;
     final ServerAddress address;
     final RequestWriter requests;
     final boolean isLoopback;
@@ -36,14 +36,14 @@ final class ServerPool {
 
     private volatile boolean isAnnounced;
 
-    private ServerPool(final LentServer server) {
+    private ServerPool(final SharedServer server) {
         this.server = server;
         address = server.address();
         requests = new RequestWriter(address);
         isLoopback = Proxy.isLoopback(address.host());
     }
 
-    static ServerPool of(final LentServer server) {
+    static ServerPool of(final SharedServer server) {
         if (server.attachment instanceof final ServerPool pool
                 && pool.address == server.address()) {
             return pool;

@@ -1,9 +1,13 @@
 package io.berth.front.url;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.front.http.Caller;
+import io.berth.json.Json;
 import io.berth.routes.ApiKind;
 import io.berth.routes.Site;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Map;
 
 /**
@@ -35,6 +39,18 @@ public record EventContext(
     public sealed interface Consent {
         /** Returns what the authorizer says about the caller, as a JSON object. */
         String json();
+
+        /** Returns a claim or a value of the authorizer's context, or the empty text. */
+        default String claim(final String name) {
+            try {
+                final JsonNode said = Json.MAPPER.readTree(json());
+                return said.path("claims")
+                        .path(name)
+                        .asText(name.equals("principalId") ? said.path(name).asText() : "");
+            } catch (final IOException impossible) {
+                throw new UncheckedIOException(impossible);
+            }
+        }
     }
 
     /** The JSON object with a token's {@code claims}, and in an HTTP API its {@code scopes}. */

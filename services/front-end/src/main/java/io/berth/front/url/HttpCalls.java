@@ -20,6 +20,8 @@ import io.berth.front.invoke.HttpInvocation;
 import io.berth.front.invoke.Outcomes;
 import io.berth.front.invoke.StreamedResult;
 import io.berth.front.invoke.Streams;
+import io.berth.front.pool.PoolRequest;
+import io.berth.front.pool.ServedPool;
 import io.berth.front.proxy.Proxy;
 import io.berth.front.proxy.ProxyErrors;
 import io.berth.front.trace.CallTrace;
@@ -29,6 +31,7 @@ import io.berth.invoker.Invoker;
 import io.berth.wire.PassThrough;
 import io.berth.wire.PayloadLimits;
 import io.berth.wire.TraceHeader;
+import io.netty.channel.EventLoop;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -114,14 +117,49 @@ public final class HttpCalls {
         return key.isEmpty() ? call : call.withOptions(call.options().withKey(key));
     }
 
-    /** Passes a request through to one of the function's servers. */
+    /** Passes a request through to one of the function's servers. {@code pool} may be null. */
     public CompletableFuture<Response> pass(
             final Request request,
             final FunctionName function,
+            final ServedPool pool,
+            final String key,
+            final EventContext context) {
+        final EventLoop loop = request.exchange().loop();
+        if (pool == null) {
+            return send(request, function, null, key, context);
+        }
+        if (!loop.inEventLoop()) {
+            return CompletableFuture.completedFuture(request)
+                    .thenComposeAsync(any -> pass(request, function, pool, key, context), loop);
+        }
+        final String claim =
+                context.authorizer() == null || pool.settings().keys().isEmpty()
+                        ? null
+                        : context.authorizer().claim(pool.settings().teamClaim());
+        final PoolRequest pooled =
+                new PoolRequest(
+                        pool,
+                        request,
+                        function.tenant() + '/' + function.inCluster(),
+                        claim,
+                        meter.pools);
+        return pooled.prepare(context.path(), !key.isEmpty())
+                .thenCompose(
+                        own ->
+                                own == null
+                                        ? send(request, function, pooled, key, context)
+                                        : CompletableFuture.completedFuture(own));
+    }
+
+    private CompletableFuture<Response> send(
+            final Request request,
+            final FunctionName function,
+            final PoolRequest pooled,
             final String key,
             final EventContext context) {
         final CallTrace trace = tracer.begin(request, function, CallTrace.Trigger.URL);
-        final ServerCall call = new ServerCall(this, request, function, key, context, trace);
+        final ServerCall call =
+                new ServerCall(this, request, function, pooled, key, context, trace);
         if (proxy == null) {
             request.exchange().loop().execute(call::passToWorker);
         } else {

@@ -28,13 +28,16 @@ public final class PassedHttp {
     /** Tells a server, as JSON in Base64, what the route's authorizer knows about the caller. */
     static final String AUTHORIZER = "X-Berth-Authorizer";
 
+    /** Tells a server the request's team. */
+    static final String TEAM = "X-Berth-Team";
+
     private static final AsciiString FOR = AsciiString.cached("X-Forwarded-For");
     private static final AsciiString PROTO = AsciiString.cached("X-Forwarded-Proto");
     private static final AsciiString PREFIX = AsciiString.cached("X-Forwarded-Prefix");
     private static final AsciiString REQUEST_ID = AsciiString.cached("X-Amzn-RequestId");
 
     /** The headers that Berth sets, and that a caller must not. */
-    private static final CharSequence[] OWN = {AUTHORIZER, FOR, PROTO, PREFIX, REQUEST_ID};
+    private static final CharSequence[] OWN = {AUTHORIZER, TEAM, FOR, PROTO, PREFIX, REQUEST_ID};
 
     /**
      * Servers believe these from their proxy. They change the path, and so lead past a route's

@@ -2,16 +2,21 @@ package io.berth.front.url;
 
 import io.berth.aws.FunctionName;
 import io.berth.client.InvocationResult;
+import io.berth.client.loans.Lane;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.Rejection;
+import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.invoke.Outcomes;
+import io.berth.front.pool.PoolRequest;
 import io.berth.front.proxy.PassedCall;
 import io.berth.front.trace.CallTrace;
+import io.berth.wire.StickyKey;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** The request of a route or a function URL for a function's servers. */
@@ -21,11 +26,14 @@ final class ServerCall implements PassedCall {
     private final HttpCalls calls;
     private final Request request;
     private final FunctionName function;
-    private final String inCluster;
+    private final Lane lane;
     private final String key;
     private final String target;
     private final boolean isUpgrade;
     private final boolean readsTrailers;
+
+    /** Null unless the function is a pool with settings for front ends. */
+    private final PoolRequest pooled;
 
     /** Null if the request is not traced. */
     private final CallTrace trace;
@@ -34,13 +42,18 @@ final class ServerCall implements PassedCall {
             final HttpCalls calls,
             final Request request,
             final FunctionName function,
+            final PoolRequest pooled,
             final String key,
             final EventContext context,
             final CallTrace trace) {
         this.calls = calls;
         this.request = request;
         this.function = function;
-        inCluster = function.tenant() + '/' + function.inCluster();
+        this.pooled = pooled;
+        lane =
+                pooled == null
+                        ? Lane.of(function.tenant() + '/' + function.inCluster())
+                        : pooled.lane();
         this.key = key;
         this.trace = trace;
         target = PassedHttp.targetOf(request, context);
@@ -52,6 +65,9 @@ final class ServerCall implements PassedCall {
                                 HttpHeaderNames.CONNECTION, HttpHeaderValues.UPGRADE, true);
         readsTrailers = headers.containsValue(HttpHeaderNames.TE, HttpHeaderValues.TRAILERS, true);
         PassedHttp.prepare(request, context);
+        if (!lane.team().isEmpty()) {
+            headers.add(PassedHttp.TEAM, lane.team());
+        }
     }
 
     @Override
@@ -60,8 +76,13 @@ final class ServerCall implements PassedCall {
     }
 
     @Override
-    public String function() {
-        return inCluster;
+    public Lane lane() {
+        return lane;
+    }
+
+    @Override
+    public PoolRequest pooled() {
+        return pooled;
     }
 
     @Override
@@ -70,8 +91,8 @@ final class ServerCall implements PassedCall {
     }
 
     @Override
-    public String key() {
-        return key;
+    public long keyHash() {
+        return pooled != null && key.isEmpty() ? pooled.conversation() : StickyKey.hash(key);
     }
 
     @Override
@@ -86,6 +107,16 @@ final class ServerCall implements PassedCall {
 
     @Override
     public void passToWorker() {
+        end();
+        if (pooled != null && !pooled.mayUseWorker()) {
+            respond(
+                    Response.json(
+                            503,
+                            Map.of(
+                                    "message",
+                                    "A pool with teams or models needs a front end that reaches its servers itself; the manual lists the conditions under 'Your own HTTP servers'")));
+            return;
+        }
         request.exchange()
                 .readWholeBody()
                 .thenCompose(
@@ -108,11 +139,18 @@ final class ServerCall implements PassedCall {
 
     @Override
     public void refuse(final EndReason reason, final Rejection details) {
-        final InvocationResult result = InvocationResult.notRun(reason, function(), details);
+        final InvocationResult result = InvocationResult.notRun(reason, lane.function(), details);
+        end();
         if (trace != null) {
             trace.onSend().accept(result, null);
         }
-        response.completeExceptionally(Outcomes.refusal(function, result));
+        response.completeExceptionally(
+                reason == EndReason.POOL_IS_SHARED
+                        ? new LambdaError(
+                                503,
+                                "ServiceUnavailableException",
+                                "The pool has just changed: send the request again.")
+                        : Outcomes.refusal(function, result));
     }
 
     @Override
@@ -124,11 +162,23 @@ final class ServerCall implements PassedCall {
 
     @Override
     public void respond(final Response answer) {
-        response.complete(answer);
+        if (pooled == null || answer.isPassed()) {
+            response.complete(answer);
+        } else {
+            end();
+            response.complete(pooled.inOwnProtocol(answer));
+        }
+    }
+
+    private void end() {
+        if (pooled != null) {
+            pooled.end();
+        }
     }
 
     @Override
     public void onServed(final long sentNs, final long endedNs, final String failure) {
+        end();
         calls.count(function, endedNs - sentNs, failure);
         if (trace != null) {
             trace.onServed(endedNs, failure);

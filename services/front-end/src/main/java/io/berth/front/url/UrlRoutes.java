@@ -113,7 +113,7 @@ public final class UrlRoutes {
         final String prefix = url.path();
         return settingsOf(url)
                 .thenCompose(settings -> answer(request, url, prefix, settings))
-                .thenApply(response -> confine(response, prefix));
+                .thenApply(response -> confine(request.withCallId(response), prefix));
     }
 
     /** Serves a request for a URL. {@code prefix} is empty if it came to the URL's own host. */
@@ -123,7 +123,11 @@ public final class UrlRoutes {
             final String prefix,
             final UrlSettings settings) {
         return HttpCalls.orRefusal(
-                        () -> call(request, url, prefix, settings), LambdaError::response)
+                        () -> call(request, url, prefix, settings),
+                        refusal ->
+                                settings.pool() == null
+                                        ? refusal.response()
+                                        : settings.pool().inOwnProtocol(refusal.response()))
                 .thenApply(response -> CorsHeaders.add(settings.cors(), request, response));
     }
 
@@ -168,7 +172,7 @@ public final class UrlRoutes {
                         null);
         final String key = HttpInvocation.keyOf(request);
         if (settings.takesHttp()) {
-            return calls.pass(request, url.function(), key, context);
+            return calls.pass(request, url.function(), settings.pool(), key, context);
         }
         return calls.answer(
                 request,

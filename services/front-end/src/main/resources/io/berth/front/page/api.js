@@ -10,9 +10,11 @@ import { hasPlatform } from "./platform.js";
  * @typedef {{name: string, kind: string, memoryMb: number, timeoutNs: number, reserved: number,
  *   provisioned: number, perSandbox: number, maxQueued: number, inFlight: number, queued: number,
  *   queuedForCpu?: number, queuedForStartSlot?: number, sandboxes: number, failedStarts: number,
- *   versions: number[], aliases: Alias[], counts: Counts, servers: Server[]}} FunctionUse
+ *   versions: number[], aliases: Alias[], counts: Counts, servers: Server[], lanes: Lane[]}} FunctionUse
+ * @typedef {{team: string, model: string, held: number, waiting: number, longestMs: number,
+ *   why: string}} Lane
  * @typedef {{function: string, name: string, state: string, slots: number, busy: number,
- *   calls: number, failedAgoMs: number, problem: string}} Server
+ *   calls: number, failedAgoMs: number, problem: string, models?: string}} Server
  * @typedef {{version: number, secondVersion: number, secondWeight: number}} Route
  * @typedef {{name: string, route: Route}} Alias
  * @typedef {{runs: number, runNs: number, runBuckets: number[], waitNs: number, cold: number,
@@ -185,10 +187,15 @@ async function post(route, body, query = {}) {
  * @returns {Promise<Overview>}
  */
 export async function readOverview(name) {
-  /** @type {Overview & {servers?: Server[]}} */
-  const { servers = [], ...overview } = await read("overview", { function: name }, PATIENCE_MS / 3);
+  /** @type {Overview & {servers?: Server[], pools?: {function: string, lanes: Lane[]}[]}} */
+  const {
+    servers = [],
+    pools = [],
+    ...overview
+  } = await read("overview", { function: name }, PATIENCE_MS / 3);
   for (const use of overview.tenant.functions) {
     use.servers = use.kind === "SERVER" ? servers.filter((one) => one.function === use.name) : [];
+    use.lanes = pools.find((one) => one.function === use.name)?.lanes ?? [];
   }
   return overview;
 }

@@ -1,6 +1,6 @@
 // The servers that run a function's calls in place of sandboxes.
 
-/** @import {FunctionUse, Server} from "./api.js" */
+/** @import {FunctionUse, Lane, Server} from "./api.js" */
 /** @import {Label, Tone} from "./dom.js" */
 import { find } from "./dom.js";
 import { longDuration } from "./format.js";
@@ -28,12 +28,27 @@ const table = new Table(
       value: ({ state }) => state,
       label: ({ state }) => ({ text: state.toLowerCase(), tone: TONES[state] }),
     },
+    { title: "Models", kind: "text", width: 20, value: ({ models }) => models || "any" },
     { title: "Slots", value: ({ slots }) => slots },
     { title: "Busy", value: ({ busy }) => busy },
     { title: "Calls", value: ({ calls }) => calls },
     { title: "Last failure", kind: "text", width: 40, value: failureOf },
   ],
   ({ state }) => Number(state === "FAILING"),
+);
+
+/** @type {Table<Lane & {name: string}>} */
+const lanes = new Table(
+  "#lane-table",
+  [
+    { title: "Team", width: 20, value: ({ team }) => team || "no team" },
+    { title: "Model", kind: "text", width: 20, value: ({ model }) => model || "any" },
+    { title: "Slots held", value: ({ held }) => held },
+    { title: "Waiting", value: ({ waiting }) => waiting },
+    { title: "Longest wait, s", value: ({ longestMs }) => Math.round(longestMs / 1000) },
+    { title: "Why", kind: "text", width: 40, value: ({ why }) => why },
+  ],
+  ({ waiting }) => waiting,
 );
 
 /** @param {Server} server */
@@ -64,6 +79,8 @@ export function troubleOfServers(use) {
  */
 export function showServers(use) {
   table.show(use?.servers ?? []);
+  lanes.show((use?.lanes ?? []).map((one) => ({ ...one, name: `${one.team} ${one.model}` })));
+  find("#lane-table").hidden = !use?.lanes.length;
   find("#no-servers").hidden = Boolean(use?.servers.length);
   return use?.kind === "SERVER";
 }

@@ -60,7 +60,7 @@ class PassedCallsTest implements Invoker {
         routes.add(
                 "GET",
                 "/passed",
-                request -> calls.pass(request, new FunctionName("default", "f"), "", ROOT));
+                request -> calls.pass(request, new FunctionName("default", "f"), null, "", ROOT));
 
         try (Served served = new Served(routes, new LoopbackAuthenticator(), Served.ROOMY)) {
             assertEquals(status, served.ask("GET /passed", "").status());

@@ -255,7 +255,7 @@ class UrlRoutesTest implements Invoker, HeaderAuthenticator {
 
     @Test
     void shouldNameThePermissionThatAClosedUrlLacks() throws IOException {
-        settings = new UrlSettings(false, false, null, false, true);
+        settings = new UrlSettings(false, false, null, false, true, null);
         final Peer.Answer answer = served.ask("GET " + URL, "");
         assertEquals(403, answer.status());
         assertTrue(answer.body().contains("lambda:InvokeFunctionUrl"), answer::body);

@@ -63,8 +63,7 @@ final class ForwardedCall implements ServerConnection.Listener {
         request =
                 isPassed
                         ? PassedRequests.read(payload, seat.server.requests)
-                        : seat.server.requests.invoke(
-                                payload, run.requestId(), run.attributes().traceId());
+                        : PassedRequests.invoke(payload, seat.server.requests, run);
         final ServerConnection open = seat.reusable();
         isReused = open != null;
         if (request == null) {

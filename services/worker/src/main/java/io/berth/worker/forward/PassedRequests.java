@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.berth.upstream.HopHeaders;
 import io.berth.upstream.RequestWriter;
 import io.berth.wire.PassThrough;
+import io.berth.worker.sandbox.Run;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -42,6 +43,25 @@ final class PassedRequests {
         } catch (final IllegalArgumentException notHttp) {
             return null;
         }
+    }
+
+    /** Returns the request for an Invoke, or null if it names a path that is invalid. */
+    static FullHttpRequest invoke(final byte[] payload, final RequestWriter writer, final Run run) {
+        final String traceId = run.attributes().traceId();
+        if (!PassThrough.hasPath(payload)) {
+            return writer.invoke("", payload, run.requestId(), traceId);
+        }
+        int end = 1;
+        while (end < payload.length && payload[end] != '\n') {
+            end++;
+        }
+        return end == payload.length
+                ? null
+                : writer.invoke(
+                        new String(payload, 1, end - 1, ISO_8859_1),
+                        Arrays.copyOfRange(payload, end + 1, payload.length),
+                        run.requestId(),
+                        traceId);
     }
 
     /** Returns null if a line is no header, or one that only the worker may set. */

@@ -138,7 +138,7 @@ class PassedRequestsTest {
                 textOf(writer.healthCheck()));
         assertEquals(
                 "POST /v1 HTTP/1.1|Host: model:8000|Content-Type: application/json|Content-Length: 2||{}",
-                textOf(writer.invoke("{}".getBytes(ISO_8859_1), "id\r\nForged: 1", "")));
+                textOf(writer.invoke("", "{}".getBytes(ISO_8859_1), "id\r\nForged: 1", "")));
     }
 
     @Test
