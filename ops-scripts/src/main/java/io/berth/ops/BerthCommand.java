@@ -14,11 +14,13 @@ import io.berth.ops.cli.DurationConverter;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.Output;
 import io.berth.ops.cli.Subcommands;
+import io.berth.ops.command.ApplyCommand;
 import io.berth.ops.command.AuditCommand;
 import io.berth.ops.command.ClusterCommand;
 import io.berth.ops.command.CompletionCommand;
 import io.berth.ops.command.DoctorCommand;
 import io.berth.ops.command.ExplainCommand;
+import io.berth.ops.command.ExportCommand;
 import io.berth.ops.command.FrontEndCommand;
 import io.berth.ops.command.FunctionsCommand;
 import io.berth.ops.command.InvocationsCommand;
@@ -27,6 +29,7 @@ import io.berth.ops.command.KeysCommand;
 import io.berth.ops.command.NodeCommand;
 import io.berth.ops.command.PolicyCommand;
 import io.berth.ops.command.ServersCommand;
+import io.berth.ops.command.TeamsCommand;
 import io.berth.ops.command.TenantsCommand;
 import io.berth.ops.command.TopCommand;
 import io.berth.ops.command.WorkerCommand;
@@ -65,6 +68,9 @@ import picocli.CommandLine.ParseResult;
     FunctionsCommand.class,
     RoutesCommand.class,
     ServersCommand.class,
+    ApplyCommand.class,
+    ExportCommand.class,
+    TeamsCommand.class,
     TenantsCommand.class,
     WorkersCommand.class,
     ZonesCommand.class,

@@ -26,6 +26,9 @@ final class HelpPage extends Help {
               secrets          Set, list and delete secrets that functions get as variables
               routes           Send HTTP requests to functions by host, method and path
               servers          Balance a function's calls over your own servers
+              apply            Make a pool of servers, with its routes and teams, match a file
+              export           Print the file of a pool
+              teams            Create keys for the teams of pools, and show who waits
               invoke           Invoke a function and print its result
               logs             Show the logs of a function or an application
               explain          Explain why a call was throttled, queued or cold

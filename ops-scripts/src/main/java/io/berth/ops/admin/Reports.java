@@ -197,7 +197,7 @@ public final class Reports {
             case NO_CPU ->
                     "NO_CPU: the workers are saturated, so calls wait for running sandboxes; see 'berth workers list'";
             case NO_SERVER ->
-                    "NO_SERVER: no healthy server has a free slot; see 'berth servers list'";
+                    "NO_SERVER: all slots are busy, or no server is healthy; 'berth servers list' shows which";
             case NO_START_SLOT ->
                     "NO_START_SLOT: the workers with free capacity are busy starting other sandboxes";
             default -> null;

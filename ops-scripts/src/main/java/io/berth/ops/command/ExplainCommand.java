@@ -4,12 +4,17 @@ import io.berth.client.CallId;
 import io.berth.client.ExplainedCall;
 import io.berth.client.explain.CallStory;
 import io.berth.errors.Failure;
+import io.berth.node.control.ServersRoute;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Names;
+import io.berth.ops.output.PoolTables;
 import io.berth.ops.output.TextTable;
+import io.berth.placement.view.PoolStatus;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.text.PlainText;
+import io.berth.wire.PassId;
 import io.berth.wire.Qualifier;
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +37,7 @@ public final class ExplainCommand extends AdminCommand {
             index = "0",
             paramLabel = "ID|FUNCTION",
             description =
-                    "A call ID as printed by 'berth invoke' or 'berth invocations list', or a function as NAME or TENANT/NAME.")
+                    "A call ID as printed by 'berth invoke' or 'berth invocations list', the header X-Berth-Call-Id, or a function as NAME or TENANT/NAME.")
     private String subject;
 
     @Option(
@@ -42,12 +47,14 @@ public final class ExplainCommand extends AdminCommand {
     private String tenant;
 
     private CallId id;
+    private PassId passed;
 
     @Override
     void check() {
         if (tenant == null) {
             subject = subject.strip();
             id = CallId.parse(subject);
+            passed = PassId.parse(subject);
             final int slash = subject.indexOf('/');
             tenant = slash < 0 ? "default" : subject.substring(0, slash);
             subject = subject.substring(slash + 1);
@@ -58,6 +65,11 @@ public final class ExplainCommand extends AdminCommand {
 
     @Override
     Map<String, ?> ask(final AdminSession cell) {
+        if (passed != null) {
+            final Map<String, String> answers = PassStory.of(cell, passed);
+            tell(answers);
+            return Map.of("id", subject, "queueUs", passed.queuedUs(), "answers", answers);
+        }
         if (id == null) {
             return ofFunction(cell);
         }
@@ -91,7 +103,9 @@ public final class ExplainCommand extends AdminCommand {
                             + " is visible to your key"
                             + (subject.matches("[\\d.]+")
                                     ? ", and a call ID has at least 17 digits"
-                                    : ""));
+                                    : subject.matches("[0-9a-f-]{36}")
+                                            ? "; this looks like a request ID, but explain takes the header X-Berth-Call-Id"
+                                            : ""));
         }
         final Map<Boolean, List<ExplainedCall>> refused =
                 all.stream()
@@ -112,7 +126,19 @@ public final class ExplainCommand extends AdminCommand {
                             tell(newest);
                         });
         DemandText.add(connection.anyNode(), tenant, subject, report, out);
+        addQueues(report);
         return report;
+    }
+
+    private void addQueues(final Map<String, Object> report) {
+        try {
+            final List<PoolStatus> pools =
+                    ServersRoute.ask(connection.anyNode(), tenant, subject, 0).pools();
+            PoolTables.printQueues(pools, out);
+            PoolTables.reports(pools).forEach(pool -> report.put("queues", pool.get("queues")));
+        } catch (final IOException notAnOwner) {
+            // A caller's key may explain calls, but not list servers.
+        }
     }
 
     private List<?> list(
@@ -133,14 +159,15 @@ public final class ExplainCommand extends AdminCommand {
     }
 
     private void tell(final ExplainedCall call) {
-        new CallStory(call)
-                .answers()
-                .forEach(
-                        (question, answer) ->
-                                out.printf(
-                                        "%-16s %s%n",
-                                        question,
-                                        PlainText.printable(answer)
-                                                .replace("; ", "\n" + " ".repeat(17))));
+        tell(new CallStory(call).answers());
+    }
+
+    private void tell(final Map<String, String> answers) {
+        answers.forEach(
+                (question, answer) ->
+                        out.printf(
+                                "%-16s %s%n",
+                                question,
+                                PlainText.printable(answer).replace("; ", "\n" + " ".repeat(17))));
     }
 }

@@ -1,5 +1,6 @@
 package io.berth.ops.command;
 
+import io.berth.client.ServerPayload;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
 import io.berth.errors.Failure;
@@ -56,6 +57,13 @@ public final class InvokeCommand extends ReportingCommand {
 
     @ArgGroup(exclusive = true)
     private Payload payload = new Payload();
+
+    @Option(
+            names = "--path",
+            paramLabel = "PATH",
+            description =
+                    "For attached HTTP servers: the path that gets the payload, such as /v1/chat/completions (default: /).")
+    private String path;
 
     static final class Payload {
         @Option(
@@ -137,7 +145,10 @@ public final class InvokeCommand extends ReportingCommand {
                 "--priority is 0, 1 or 2, not " + priority);
         async.check(spec.commandLine().getParseResult());
         final String id = tenantId.value();
-        final byte[] bytes = payloadBytes();
+        final byte[] bytes =
+                path == null
+                        ? payloadBytes()
+                        : Checks.valid(() -> ServerPayload.of(path, payloadBytes()));
         function.resolve(connection);
         final Optional<Map<String, Object>> event =
                 async.submit(connection, function, id, bytes, output);

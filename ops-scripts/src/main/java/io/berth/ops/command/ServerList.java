@@ -5,23 +5,26 @@ import io.berth.control.AnyNode;
 import io.berth.control.ControlException;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
-import io.berth.errors.UserError;
 import io.berth.node.control.ServersRoute;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.output.TextTable;
+import io.berth.placement.view.PoolStatus;
 import io.berth.placement.view.ServerStatus;
 import io.berth.placement.view.ServerStatus.State;
 import io.berth.text.PlainText;
+import io.berth.wire.ServerAddress;
 import io.berth.wire.ServerOptions;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -53,6 +56,20 @@ final class ServerList {
         return last;
     }
 
+    /** Like {@link #read}, before anything is changed with the wrong key. */
+    ServersRoute.Answer readAsOperator() {
+        if (!read().operator()) {
+            throw new Failure(
+                    "changing servers needs an operator's key: pass its file with --key or BERTH_KEY");
+        }
+        return last;
+    }
+
+    /** Returns the pools of the last answer. */
+    List<PoolStatus> pools() {
+        return last.pools();
+    }
+
     /** Returns false if another attempt may succeed. */
     private boolean tryToRead(final long entries) {
         try {
@@ -69,45 +86,75 @@ final class ServerList {
             final List<String> addresses,
             final Duration limit,
             final Predicate<ServerStatus> hasSettled) {
+        awaitAll(limit, any -> named(addresses).stream().allMatch(hasSettled));
+        return named(addresses);
+    }
+
+    /** Waits until the servers have settled, and returns them as they are by then. */
+    List<ServerStatus> awaitAll(
+            final Duration limit, final Predicate<List<ServerStatus>> haveSettled) {
         final long entries = cell.status().entries();
         read();
         // The wait outlasts an election, in which the last answer stays in place.
-        Await.until(
-                limit,
-                INTERVAL,
-                () -> tryToRead(entries) && named(addresses).stream().allMatch(hasSettled));
-        return named(addresses);
+        Await.until(limit, INTERVAL, () -> tryToRead(entries) && haveSettled.test(last.servers()));
+        return last.servers();
     }
 
     private List<ServerStatus> named(final List<String> addresses) {
         return last.servers().stream().filter(one -> addresses.contains(one.address())).toList();
     }
 
+    /** A new URL that leads to a server which is attached already. */
+    record Duplicate(String url, String problem) {}
+
     /**
-     * Throws if a function's new URL has the host and port of another, which would add up their
-     * slots.
+     * Finds a function's new URL with the host or address and the port of another, which would add
+     * up their slots.
      */
-    void refuseDuplicates(final String ofTenant, final String ofFunction, final List<String> urls) {
-        final Map<String, String> owners = new HashMap<>();
+    Optional<Duplicate> findDuplicate(
+            final String ofTenant, final String ofFunction, final List<String> urls) {
+        final List<ServerStatus> known =
+                read().servers().stream().filter(one -> !one.offered()).toList();
         final Set<String> added = new LinkedHashSet<>(urls);
-        for (final ServerStatus one : read().servers()) {
-            if (!one.offered() && !one.detached()) {
-                owners.put(
-                        URI.create(one.address()).getAuthority(),
-                        one.tenant() + '/' + one.function() + " as " + one.address());
-                if (one.tenant().equals(ofTenant) && one.function().equals(ofFunction)) {
-                    added.remove(one.address());
+        known.stream()
+                .filter(one -> one.tenant().equals(ofTenant) && one.function().equals(ofFunction))
+                .forEach(one -> added.remove(one.address()));
+        final Map<String, String> owners = new HashMap<>();
+        for (final ServerStatus one : added.isEmpty() ? List.<ServerStatus>of() : known) {
+            placesOf(one.address())
+                    .forEach(
+                            place ->
+                                    owners.put(
+                                            place,
+                                            one.tenant()
+                                                    + '/'
+                                                    + one.function()
+                                                    + " as "
+                                                    + one.address()));
+        }
+        for (final String url : added) {
+            for (final String place : placesOf(url)) {
+                final String owner = owners.put(place, ofTenant + '/' + ofFunction + " as " + url);
+                if (owner != null) {
+                    return Optional.of(
+                            new Duplicate(
+                                    url,
+                                    "%s also serves %s, and would get the slots of both"
+                                            .formatted(URI.create(url).getAuthority(), owner)));
                 }
             }
         }
-        for (final String url : added) {
-            final String server = URI.create(url).getAuthority();
-            final String owner = owners.put(server, ofTenant + '/' + ofFunction + " as " + url);
-            if (owner != null) {
-                throw new UserError(
-                        "%s also serves %s, and would get the slots of both: detach it there, or pass --allow-duplicate"
-                                .formatted(server, owner));
-            }
+        return Optional.empty();
+    }
+
+    private static List<String> placesOf(final String url) {
+        final ServerAddress server = new ServerAddress(url, "");
+        try {
+            return server.resolve().stream()
+                    .map(address -> address.getHostAddress() + ' ' + server.port())
+                    .toList();
+        } catch (final UnknownHostException onlyInTheCluster) {
+            return List.of(server.host() + ' ' + server.port());
         }
     }
 
@@ -131,6 +178,19 @@ final class ServerList {
         if (last.operator()) {
             table.column("URL", one -> one.offered() ? "-" : one.address());
         }
+        if (servers.stream().anyMatch(one -> !one.settings().name().isEmpty())) {
+            table.column(
+                    "DNS NAME",
+                    one -> one.settings().name().isEmpty() ? "-" : one.settings().name());
+        }
+        if (servers.stream().anyMatch(one -> !modelsOf(one).isEmpty())) {
+            table.column(
+                    "MODELS",
+                    one ->
+                            modelsOf(one).isEmpty()
+                                    ? "-"
+                                    : PlainText.printable(String.join(",", modelsOf(one))));
+        }
         table.column("STATE", one -> one.state().word())
                 .column("SLOTS", ServerStatus::slots)
                 .column("BUSY", ServerStatus::busy)
@@ -139,6 +199,12 @@ final class ServerList {
             table.column("HEALTH CHECK", ServerList::checkOf);
         }
         return table.column("LAST FAILURE", ServerList::failureOf).lines();
+    }
+
+    private static List<String> modelsOf(final ServerStatus server) {
+        return server.models() == null || server.models().isEmpty()
+                ? List.of()
+                : List.of(server.models().split(" "));
     }
 
     private static String checkOf(final ServerStatus server) {
@@ -174,12 +240,15 @@ final class ServerList {
         map.put("kind", server.offered() ? "worker" : "attached");
         map.put("state", server.state().word());
         map.put("slots", server.slots());
+        map.put("weight", Math.max(1, server.weight()));
+        map.put("models", modelsOf(server));
         map.put("ready", server.ready());
         map.put("busy", server.busy());
         map.put("calls", server.calls());
         map.put("healthCheck", server.check().isEmpty() ? null : server.check());
         final ServerOptions options = server.settings();
         map.put("hostHeader", options.sendsName() ? "server" : "caller");
+        map.put("dnsName", options.name().isEmpty() ? null : options.name());
         map.put("cancel", options.cancels());
         map.put("http2", options.usesHttp2());
         map.put("healthHost", options.checkHost().isEmpty() ? null : options.checkHost());

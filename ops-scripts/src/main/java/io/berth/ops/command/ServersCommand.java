@@ -17,6 +17,7 @@ import io.berth.ops.cli.FunctionOptions;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.Names;
 import io.berth.ops.cli.Subcommands;
+import io.berth.ops.output.PoolTables;
 import io.berth.placement.view.ServerStatus;
 import io.berth.placement.view.ServerStatus.State;
 import io.berth.schemas.protocol.RejectReason;
@@ -50,10 +51,11 @@ import picocli.CommandLine.Parameters;
     ServersCommand.DrainCommand.class,
     ServersCommand.UndrainCommand.class,
     ServersCommand.DetachCommand.class,
+    ServersCommand.ReleaseCommand.class,
     HelpCommand.class
 })
 public final class ServersCommand {
-    private static final Duration LONGEST = Duration.ofHours(24);
+    static final Duration LONGEST = Duration.ofHours(24);
 
     /** The timeout of a function that is created or changed. */
     static final class TimeoutOption {
@@ -132,16 +134,6 @@ public final class ServersCommand {
                     PlainText.duration(Duration.ofNanos(now.timeoutNs())));
         }
 
-        /** Returns the function's servers, before anything is changed with the wrong key. */
-        final List<ServerStatus> readAsOperator(final ServerList list) {
-            final ServersRoute.Answer answer = list.read();
-            if (!answer.operator()) {
-                throw new Failure(
-                        "changing servers needs an operator's key: pass its file with --key or BERTH_KEY");
-            }
-            return answer.servers();
-        }
-
         final void require(final String verb, final String server, final AdminReply reply) {
             if (reply.isDone()) {
                 return;
@@ -181,11 +173,15 @@ public final class ServersCommand {
             return report;
         }
 
-        private static boolean isUnhealthy(final ServerStatus server) {
+        static boolean isUnhealthy(final ServerStatus server) {
             return server.state() == State.PENDING || server.state() == State.FAILING;
         }
 
-        private static String whyNotHealthy(final ServerStatus server) {
+        static String whyNotHealthy(final ServerStatus server) {
+            if (server.state() == State.PENDING && server.busy() > 0) {
+                return server.address()
+                        + " gets no calls yet, because earlier ones hold its slots: if their worker or front end is dead, 'berth servers release' frees them";
+            }
             if (server.state() == State.PENDING) {
                 return server.address()
                         + " gets no calls yet, because no worker has checked it: it needs an active worker"
@@ -207,12 +203,12 @@ public final class ServersCommand {
                 defaultValue = "10s",
                 description =
                         "How long to wait until the servers are healthy (default: ${DEFAULT-VALUE}).")
-        private Duration limit;
+        Duration limit;
 
         @Option(
                 names = "--no-wait",
                 description = "Return as soon as the cluster has accepted the command.")
-        private boolean noWait;
+        boolean noWait;
     }
 
     @Command(
@@ -268,6 +264,7 @@ public final class ServersCommand {
                             && !function.tenant().matches(".*:\\d+")
                             && !function.tenant().matches("https?:"),
                     "name the function first: berth servers attach NAME URL...");
+
             Checks.range("--slots", slots, 1, ServerLimits.SLOTS);
             timeout.check();
             urls = urlsIn(urls);
@@ -289,10 +286,28 @@ public final class ServersCommand {
         @Override
         Map<String, ?> change(final AdminSession cell, final ServerList list) {
             final Map<String, ServerStatus> known = new LinkedHashMap<>();
-            readAsOperator(list).forEach(one -> known.put(one.address(), one));
+            final ServersRoute.Answer stored = list.readAsOperator();
+            stored.servers().forEach(one -> known.put(one.address(), one));
+            Checks.check(
+                    stored.pools().stream().allMatch(pool -> pool.names().isEmpty())
+                            && stored.servers().stream()
+                                    .allMatch(
+                                            one ->
+                                                    one.models() == null
+                                                            || one.models().isEmpty()
+                                                            || urls.stream()
+                                                                    .allMatch(known::containsKey)),
+                    "the pool has models or DNS names: change its servers with 'berth apply'");
+            function.warnOfNewMeaning(cell, output);
             if (!allowsDuplicate) {
                 new ServerList(cell, "", "")
-                        .refuseDuplicates(function.tenant(), function.name(), urls);
+                        .findDuplicate(function.tenant(), function.name(), urls)
+                        .ifPresent(
+                                twin -> {
+                                    throw new UserError(
+                                            twin.problem()
+                                                    + ": detach it there, or pass --allow-duplicate");
+                                });
             }
             if (!settings.laidOn(ServerOptions.DEFAULTS).equals(ServerOptions.DEFAULTS)) {
                 cell.requireLevel(
@@ -377,18 +392,47 @@ public final class ServersCommand {
 
         @Override
         Map<String, ?> ask(final AdminSession cell) {
-            return Map.of("servers", select(cell).show(out, ""));
+            final ServerList list = select(cell, tenant, name);
+            final List<Map<String, Object>> servers = list.show(out, "");
+            PoolTables.printQueues(list.pools(), out);
+            return Map.of("servers", servers);
         }
+    }
 
-        private ServerList select(final AdminSession cell) {
-            if (name == null) {
-                return new ServerList(
-                        cell, tenant == null ? "" : Names.check("--tenant", tenant), "");
-            }
-            final FunctionOptions function = new FunctionOptions(tenant, name);
-            function.resolve(cell);
+    /** Returns the servers of a function, of a tenant, or of all. Either name may be null. */
+    static ServerList select(final AdminSession cell, final String tenant, final String name) {
+        if (name == null) {
+            return new ServerList(cell, tenant == null ? "" : Names.check("--tenant", tenant), "");
+        }
+        final FunctionOptions function = new FunctionOptions(tenant, name);
+        function.resolve(cell);
+        requireServers(cell, function);
+        return new ServerList(cell, function.tenant(), function.name());
+    }
+
+    @Command(
+            name = "release",
+            description = {
+                "Frees the slots that dead front ends and workers hold, without waiting for the function's timeout. Needs an operator's key.",
+                "Use it only if they are really dead, and the servers are done with their requests. Otherwise a server gets too many."
+            })
+    static final class ReleaseCommand extends ChangeCommand {
+        @Override
+        Map<String, ?> change(final AdminSession cell, final ServerList list) {
             requireServers(cell, function);
-            return new ServerList(cell, function.tenant(), function.name());
+            cell.requireLevel(ServerLimits.POOL_LEVEL, "berth servers release");
+            list.readAsOperator();
+            require(
+                    "release",
+                    function.title(),
+                    cell.ask(
+                            "release slots",
+                            client ->
+                                    client.servers().release(function.tenant(), function.name())));
+            out.println(
+                    "front ends and workers whose leases are over hold no slots of "
+                            + function.title());
+            return Map.of("servers", list.show(out, ""));
         }
     }
 
@@ -417,14 +461,14 @@ public final class ServersCommand {
         /** Returns the addresses of the named servers. Throws if one is unknown. */
         final List<String> select(final AdminSession cell, final ServerList list) {
             requireServers(cell, function);
-            final List<ServerStatus> known = readAsOperator(list);
+            final List<ServerStatus> known = list.readAsOperator().servers();
             return names.stream()
                     .flatMap(
                             text ->
                                     isKnown(text, known)
                                             ? Stream.of(text)
                                             : Stream.of(text.split(",")))
-                    .map(name -> find(name.strip(), known))
+                    .flatMap(name -> find(name.strip(), known).stream())
                     .distinct()
                     .toList();
         }
@@ -457,21 +501,24 @@ public final class ServersCommand {
         }
 
         private static boolean isCalled(final ServerStatus server, final String name) {
-            return server.name().equals(name) || server.address().equals(asUrl(name));
+            return server.name().equals(name)
+                    || server.address().equals(asUrl(name))
+                    || server.settings().name().equals(asUrl(name));
         }
 
-        private String find(final String name, final List<ServerStatus> known) {
-            return known.stream()
-                    .filter(one -> isCalled(one, name))
-                    .map(ServerStatus::address)
-                    .findFirst()
-                    .orElseThrow(
-                            () ->
-                                    new Failure(
-                                            "function %s has no server %s: see 'berth servers list'"
-                                                    .formatted(
-                                                            function.title(),
-                                                            PlainText.printable(name))));
+        /** A DNS name stands for all its addresses. */
+        private List<String> find(final String name, final List<ServerStatus> known) {
+            final List<String> found =
+                    known.stream()
+                            .filter(one -> isCalled(one, name))
+                            .map(ServerStatus::address)
+                            .toList();
+            if (found.isEmpty()) {
+                throw new Failure(
+                        "function %s has no server %s: see 'berth servers list'"
+                                .formatted(function.title(), PlainText.printable(name)));
+            }
+            return found;
         }
 
         private static String asUrl(final String name) {
@@ -549,7 +596,16 @@ public final class ServersCommand {
         @Override
         Map<String, ?> change(final AdminSession cell, final ServerList list) {
             final List<WorkerInfo> workers = cell.listWorkers();
+            final List<ServerStatus> servers = list.read().servers();
             for (final String address : select(cell, list)) {
+                Checks.check(
+                        servers.stream()
+                                .noneMatch(
+                                        one ->
+                                                one.address().equals(address)
+                                                        && !one.settings().name().isEmpty()),
+                        address
+                                + " is an address of a DNS name, and would come back: remove the name with 'berth apply', or use 'berth servers drain'");
                 // A living worker would offer itself again within seconds.
                 if (workers.stream()
                         .anyMatch(

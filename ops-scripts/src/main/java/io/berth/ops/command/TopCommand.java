@@ -5,6 +5,7 @@ import io.berth.concurrent.Cleanup;
 import io.berth.control.AnyNode;
 import io.berth.control.activity.VersionActivity;
 import io.berth.control.requests.HttpQuery;
+import io.berth.node.control.ServersRoute;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ConnectOptions;
 import io.berth.ops.cli.WritingCommand;
@@ -13,6 +14,7 @@ import io.berth.ops.cluster.RemoteCluster;
 import io.berth.ops.output.ProgressLine;
 import io.berth.ops.top.Terminal;
 import io.berth.ops.top.TopScreen;
+import io.berth.placement.view.PoolStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -57,6 +59,7 @@ public final class TopCommand extends WritingCommand {
             Await.until(interval, () -> false);
             screen.add(ClusterSurvey.at(cluster));
             screen.show(activity(nodes));
+            screen.showPools(pools(nodes));
             screen.lines(Integer.MAX_VALUE, Integer.MAX_VALUE).forEach(out::println);
             return;
         }
@@ -66,6 +69,7 @@ public final class TopCommand extends WritingCommand {
             while (!Await.until(interval, Duration.ofMillis(100), terminal::isQuit)) {
                 screen.add(ClusterSurvey.at(cluster));
                 screen.show(activity(nodes));
+                screen.showPools(pools(nodes));
                 terminal.show(screen);
             }
         }
@@ -75,6 +79,15 @@ public final class TopCommand extends WritingCommand {
     private static List<VersionActivity> activity(final AnyNode nodes) {
         try {
             return new HttpQuery("", "").askForCalls(nodes).versions();
+        } catch (final IOException unavailable) {
+            return List.of();
+        }
+    }
+
+    /** Returns nothing if no node responds, or if the key is not an operator's. */
+    private static List<PoolStatus> pools(final AnyNode nodes) {
+        try {
+            return ServersRoute.ask(nodes, "", "", 0).pools();
         } catch (final IOException unavailable) {
             return List.of();
         }

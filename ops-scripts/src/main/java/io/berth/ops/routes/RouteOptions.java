@@ -8,10 +8,12 @@ import io.berth.routes.KeySource;
 import io.berth.routes.PayloadFormat;
 import io.berth.routes.Site;
 import java.util.List;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The settings of a route on the command line. */
+@Command
 final class RouteOptions {
     @Option(
             names = "--format",

@@ -67,10 +67,7 @@ final class SiteEditor {
     Change add(final SiteName name, final RouteOptions.Wanted wanted) {
         final HttpRoute route = wanted.route();
         final String shape = route.shape();
-        final boolean looksLikePattern = route.path().matches(".*/(:\\w+|\\*)(/.*)?");
-        Checks.check(
-                !looksLikePattern || route.isPublic(),
-                "the route would not protect the paths that it seems to, because " + NO_PATTERN);
+        final boolean looksLikePattern = looksLikePattern(route);
         final Change change =
                 change(
                         name,
@@ -103,6 +100,18 @@ final class SiteEditor {
             }
         }
         return change;
+    }
+
+    /**
+     * Returns whether the path has another router's pattern, and throws if the route is protected
+     * as well.
+     */
+    static boolean looksLikePattern(final HttpRoute route) {
+        final boolean looksLikePattern = route.path().matches(".*/(:\\w+|\\*)(/.*)?");
+        Checks.check(
+                !looksLikePattern || route.isPublic(),
+                "the route would not protect the paths that it seems to, because " + NO_PATTERN);
+        return looksLikePattern;
     }
 
     /** Deletes a route, or the whole site if the key is null. */

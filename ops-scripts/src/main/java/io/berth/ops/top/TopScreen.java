@@ -6,10 +6,12 @@ import io.berth.control.activity.CallStats;
 import io.berth.control.activity.VersionActivity;
 import io.berth.ops.cluster.ClusterSurvey;
 import io.berth.ops.output.LoadText;
+import io.berth.ops.output.PoolTables;
 import io.berth.ops.output.TextTable;
 import io.berth.placement.view.ClusterOverview;
 import io.berth.placement.view.ClusterOverview.TenantUse;
 import io.berth.placement.view.ClusterOverview.WorkerUse;
+import io.berth.placement.view.PoolStatus;
 import io.berth.schemas.protocol.WorkerState;
 import io.berth.text.PlainText;
 import java.time.Duration;
@@ -58,6 +60,8 @@ public final class TopScreen {
     /** The workers' figures for the last 10 s, by the name that the function table shows. */
     private final Map<String, CallStats> recent = new TreeMap<>();
 
+    private List<PoolStatus> pools = List.of();
+
     public TopScreen(final String cellName) {
         this.cellName = cellName;
     }
@@ -88,6 +92,10 @@ public final class TopScreen {
         }
     }
 
+    public void showPools(final List<PoolStatus> all) {
+        pools = all;
+    }
+
     /** Renders at most {@code rows} lines, and truncates names to fit {@code columns}. */
     public List<String> lines(final int rows, final int columns) {
         final ClusterSurvey look = looks.getLast();
@@ -105,6 +113,7 @@ public final class TopScreen {
         if (cell != null) {
             addProblems(cell, rates, problems);
             addErrors(problems);
+            problems.addAll(PoolTables.problems(pools));
         }
         cut(problems, Math.max(MAX_PROBLEMS, rows / 6)).forEach(line -> lines.add(WRONG + line));
         if (problems.isEmpty()) {
@@ -114,7 +123,13 @@ public final class TopScreen {
             addSummary(cell, rates, lines);
             final int width = Math.max(16, columns - NUMBERS_WIDTH);
             addTables(
-                    List.of(functions(rates, width), tenants(cell, width), workers(cell, width)),
+                    Stream.of(
+                                    functions(rates, width),
+                                    PoolTables.queues(pools),
+                                    PoolTables.teams(pools),
+                                    tenants(cell, width),
+                                    workers(cell, width))
+                            .toList(),
                     rows,
                     lines);
         }

@@ -31,6 +31,11 @@ enum Targets {
     LOG_FILE(LogFileTarget.class, LogFileTarget::fuzzerTestOneInput, LogFileTarget::seeds),
     LOG_FILTER(LogFilterTarget.class, LogFilterTarget::fuzzerTestOneInput, LogFilterTarget::seeds),
     ROUTES(RoutesTarget.class, RoutesTarget::fuzzerTestOneInput, RoutesTarget::seeds),
+    MODEL_REQUEST(
+            ModelRequestTarget.class,
+            ModelRequestTarget::fuzzerTestOneInput,
+            ModelRequestTarget::seeds),
+    POOL_FILE(PoolFileTarget.class, PoolFileTarget::fuzzerTestOneInput, PoolFileTarget::seeds),
     TEMPLATE(TemplateTarget.class, TemplateTarget::fuzzerTestOneInput, TemplateTarget::seeds),
     VM_REPORTS(VmReportsTarget.class, VmReportsTarget::fuzzerTestOneInput, VmReportsTarget::seeds),
     KEY_FILE(KeyFileTarget.class, KeyFileTarget::fuzzerTestOneInput, Seeds::keyFiles),
