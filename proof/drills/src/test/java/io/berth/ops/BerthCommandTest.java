@@ -201,7 +201,7 @@ class BerthCommandTest {
     void shouldSayInOneLineWhatIsOutOfRange() {
         assertLine("berth: nodes must be 1, 3, 5 or 7, not 4", "cluster start --nodes 4 --dir d");
         assertLine("berth: --priority is 0, 1 or 2, not 3", "invoke f --priority 3");
-        assertLine("berth: --rate is 1 to 1000000", "soak --rate 0 --duration 1");
+        assertLine("berth: --rate is 0.001 to 1000000", "soak --rate 0 --duration 1");
         assertLine("berth: --memory must be at least 1", "functions create f --memory 0");
         assertLine(
                 "berth: --handler must have the form path/of.jar#class.Name",

@@ -11,6 +11,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -18,6 +19,7 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseDecoder;
 import io.netty.handler.codec.http.HttpUtil;
@@ -40,7 +42,7 @@ import java.util.function.Consumer;
 
 /**
  * Sends a load to a front end. No call is sent twice. HTTP does not show when a call is placed, so
- * the arrival of its result counts as its placement.
+ * the first byte of its response's body counts as its placement.
  *
  * <p>The number of connections is fixed, so that it cannot be mistaken for a leak. A call that
  * finds them all busy waits here, and that time is part of its latency. The connections have their
@@ -74,7 +76,20 @@ public final class HttpLoadTarget implements LoadTarget {
     private final Queue<Call> waiting = new ArrayDeque<>();
     private volatile int damaged;
 
-    private record Call(int index, long runNs, byte[] request, long startNs) {}
+    private static final class Call {
+        private final int index;
+        private final long runNs;
+        private final byte[] request;
+        private final long startNs;
+        private long firstByteNs = LoadCall.NEVER;
+
+        Call(final int index, final long runNs, final byte[] request, final long startNs) {
+            this.index = index;
+            this.runNs = runNs;
+            this.request = request;
+            this.startNs = startNs;
+        }
+    }
 
     /**
      * Opens the connections, or throws {@link Failure}.
@@ -130,11 +145,13 @@ public final class HttpLoadTarget implements LoadTarget {
                                                                     address.getHostString(),
                                                                     address.getPort()));
                                         }
+                                        final Connection connection = new Connection();
                                         channel.pipeline()
                                                 .addLast(
                                                         new HttpResponseDecoder(),
+                                                        new FirstBytes(connection),
                                                         new HttpObjectAggregator(MAX_RESPONSE),
-                                                        new Connection());
+                                                        connection);
                                     }
                                 })
                         .connect(address);
@@ -223,7 +240,7 @@ public final class HttpLoadTarget implements LoadTarget {
             final EndReason reason,
             final PlacementKind kind) {
         final long nowNs = System.nanoTime();
-        final long placedNs = end == ClientEnd.RAN ? nowNs : LoadCall.NEVER;
+        final long placedNs = end == ClientEnd.RAN ? call.firstByteNs : LoadCall.NEVER;
         ended.add(
                 new LoadCall(
                         call.index, end, reason, kind, call.startNs, placedNs, nowNs, 0, 0, 1));
@@ -258,6 +275,27 @@ public final class HttpLoadTarget implements LoadTarget {
     @Override
     public void close() {
         loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    }
+
+    /**
+     * Notes when a body begins. A model server sends its head at once, long before the first token.
+     */
+    private static final class FirstBytes extends ChannelInboundHandlerAdapter {
+        private final Connection connection;
+
+        FirstBytes(final Connection connection) {
+            this.connection = connection;
+        }
+
+        @Override
+        public void channelRead(final ChannelHandlerContext context, final Object part) {
+            if (part instanceof HttpContent
+                    && connection.call != null
+                    && connection.call.firstByteNs == LoadCall.NEVER) {
+                connection.call.firstByteNs = System.nanoTime();
+            }
+            context.fireChannelRead(part);
+        }
     }
 
     /** A connection, which carries one call at a time. */

@@ -53,12 +53,12 @@ public final class RateShape {
      * @param bursts null for no bursts.
      */
     public RateShape(
-            final int ratePerSecond,
+            final double ratePerSecond,
             final Duration leadIn,
             final Duration length,
             final Ramp ramp,
             final Bursts bursts) {
-        if (ratePerSecond < 1 || leadIn.isNegative() || length.isNegative() || length.isZero()) {
+        if (ratePerSecond <= 0 || leadIn.isNegative() || length.isNegative() || length.isZero()) {
             throw new IllegalArgumentException(
                     "a load needs a rate of at least 1 and a positive length");
         }

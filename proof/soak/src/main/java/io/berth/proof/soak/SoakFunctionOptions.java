@@ -2,6 +2,7 @@ package io.berth.proof.soak;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.client.ServerPayload;
 import io.berth.code.FileTrees;
 import io.berth.config.TextFile;
 import io.berth.errors.Errors;
@@ -62,8 +63,18 @@ final class SoakFunctionOptions {
                     "A text file with a payload on each line, or a directory with a payload in each file; at most 64 MiB.")
     private Path path;
 
+    @Option(
+            names = "--path",
+            paramLabel = "PATH",
+            description =
+                    "With --function: the path at which its HTTP servers get the payloads, such as /v1/chat/completions (default: /).")
+    private String serverPath;
+
     /** Returns the function to call, or null if the options name none. */
     OwnFunction own() {
+        Checks.check(
+                serverPath == null || function != null && url == null,
+                "--path needs --function, and no --url: a route's URL has its own path");
         Checks.check(url != null || headers.isEmpty(), "--header needs --url");
         if (function == null && url == null) {
             Checks.check(
@@ -82,7 +93,19 @@ final class SoakFunctionOptions {
         Checks.check(
                 address == null || address.getRawPath().matches("/?"),
                 "with --function, --url is the front end's address, without a path");
-        return new OwnFunction(named.tenant(), named.name(), address, headers(), payloads("{}"));
+        return new OwnFunction(
+                named.tenant(),
+                named.name(),
+                address,
+                headers(),
+                payloads("{}").stream()
+                        .map(
+                                body ->
+                                        serverPath == null
+                                                ? body
+                                                : Checks.valid(
+                                                        () -> ServerPayload.of(serverPath, body)))
+                        .toList());
     }
 
     private URI address() {

@@ -22,8 +22,8 @@ final class SoakLoadOptions {
             names = "--rate",
             paramLabel = "N",
             required = true,
-            description = "Invocations per second, at least 1.")
-    int rate;
+            description = "Invocations per second, at least 0.001.")
+    double rate;
 
     @Option(
             names = "--duration",
@@ -117,7 +117,7 @@ final class SoakLoadOptions {
 
     /** Validates the options, and picks a random seed if none was given. */
     void check() {
-        Checks.check(rate >= 1 && rate <= 1_000_000, "--rate is 1 to 1000000");
+        Checks.check(rate >= 0.001 && rate <= 1_000_000, "--rate is 0.001 to 1000000");
         Checks.check(
                 length.compareTo(Duration.ofSeconds(1)) >= 0, "--duration is 1 second to 168h");
         Checks.check(warmUp.compareTo(Duration.ofHours(1)) <= 0, "--warm-up is 0 to 1h");

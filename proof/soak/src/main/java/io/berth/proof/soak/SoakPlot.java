@@ -52,8 +52,8 @@ public final class SoakPlot {
         final String title =
                 String.format(
                         Locale.ROOT,
-                        "%,d calls/s for %,d s%s",
-                        result.settings().ratePerSecond(),
+                        "%s calls/s for %,d s%s",
+                        result.settings().rate(),
                         result.settings().length().toSeconds(),
                         script == null
                                 ? ""
@@ -76,8 +76,8 @@ public final class SoakPlot {
                 chart(
                         String.format(
                                 Locale.ROOT,
-                                "Latency from scheduled start to result, %d calls/s for %d s",
-                                result.settings().ratePerSecond(),
+                                "Latency from scheduled start to result, %s calls/s for %d s",
+                                result.settings().rate(),
                                 result.settings().length().toSeconds()),
                         "ms");
         PlotFile.logarithmic(chart, LEAST_MS);

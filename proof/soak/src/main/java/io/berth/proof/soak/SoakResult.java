@@ -112,7 +112,7 @@ public record SoakResult(
     public Map<String, Object> toMap() {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("machine", Machine.describe());
-        map.put("ratePerSecond", settings.ratePerSecond());
+        map.put("ratePerSecond", settings.rate());
         map.put("durationSeconds", settings.length().toSeconds());
         map.put("warmUpSeconds", settings.warmUp().toSeconds());
         map.put("functions", settings.schedule().mix().functions());
@@ -173,13 +173,13 @@ public record SoakResult(
             out.println("the calls went to " + settings.own().destination());
             if (tally.functionErrors() > 0) {
                 out.println(
-                        "the function has failed: 'berth logs' shows why, and --payload sets its input");
+                        "calls have failed: 'berth invoke' or curl shows the response to one; --payload sets the input, and --path a server's path");
             }
         }
         tally.printLatencies(out, 1);
         if (settings.isOverHttp()) {
             out.println(
-                    "over HTTP, a call counts as placed when its result arrives, and booked calls look like logged ones");
+                    "over HTTP, PLACEMENT is the time to the first byte of the body, and booked calls look like logged ones");
         }
         settings.thresholds().forEach(threshold -> out.println(threshold.toText(tally)));
         printRest(out);
@@ -207,12 +207,14 @@ public record SoakResult(
         }
         if (end.elections() >= 0) {
             out.printf(
-                    "slots granted twice %d, state digests %s, unexpected elections %d,"
+                    "slots granted twice %d, state digests %s, %s %d,"
                             + " snapshots %d, log segments purged %d%n",
                     end.soundness().doubleGranted(),
                     end.soundness().digestsEqual() == null
                             ? "not compared (a node is down)"
                             : end.soundness().digestsEqual() ? "equal" : "not confirmed equal",
+                    // On a cluster that others use too, an operator may have stepped a leader down.
+                    settings.own() == null ? "unexpected elections" : "elections by others",
                     end.unexplainedElections(),
                     end.snapshots(),
                     end.purgedSegments());

@@ -3,6 +3,7 @@ package io.berth.proof.soak;
 import io.berth.proof.failover.FailoverSettings;
 import io.berth.proof.load.EchoScript;
 import io.berth.wire.Drafts;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +25,7 @@ import java.util.function.Consumer;
  */
 public record SoakSettings(
         SoakSchedule schedule,
-        int ratePerSecond,
+        double ratePerSecond,
         Duration warmUp,
         Duration length,
         int tenants,
@@ -123,7 +124,7 @@ public record SoakSettings(
     /** A mutable builder for the settings. */
     public static final class Draft {
         public SoakSchedule schedule;
-        public int ratePerSecond;
+        public double ratePerSecond;
         public Duration warmUp;
         public Duration length;
         public int tenants;
@@ -138,5 +139,11 @@ public record SoakSettings(
         public Maintenance maintenance;
         public OwnFunction own;
         public List<Threshold> thresholds = List.of();
+    }
+
+    /** Returns the rate for a report, without a fraction if it has none. */
+    BigDecimal rate() {
+        return new BigDecimal(
+                BigDecimal.valueOf(ratePerSecond).stripTrailingZeros().toPlainString());
     }
 }
