@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
 /**
- * Sends requests for {@link SerialServer}s to one proxy on loopback. The JDK's client cannot set a
- * route's host, and would take CPU time from the proxies. Thread-safe.
+ * Sends requests to one proxy on loopback. The JDK's client cannot set a route's host, and would
+ * take CPU time from the proxies. Thread-safe.
  */
 final class RouteCaller implements AutoCloseable {
     private static final int LIMIT_MS = 60_000;
@@ -37,14 +37,20 @@ final class RouteCaller implements AutoCloseable {
 
     /** Sends a request that takes this long, and returns the response, or null if it has failed. */
     String call(final int ms) {
-        final String body = Integer.toString(ms);
+        return post(ServersBench.HOST, "", Integer.toString(ms));
+    }
+
+    /** Like {@link #call}, with further header lines and any body. */
+    String post(final String host, final String headers, final String body) {
         BlockingHttp http = takeIdle();
         try {
             http = http == null ? connect() : http;
             http.send(
                     "POST / HTTP/1.1\r\nHost: "
-                            + ServersBench.HOST
-                            + "\r\nContent-Length: "
+                            + host
+                            + "\r\n"
+                            + headers
+                            + "Content-Length: "
                             + body.length()
                             + "\r\n\r\n"
                             + body);

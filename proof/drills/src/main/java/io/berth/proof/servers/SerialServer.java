@@ -44,6 +44,11 @@ final class SerialServer extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     /** The server ends with its loop. */
     SerialServer(final EventLoop loop) {
+        port = listen(loop, MAX_BODY, this);
+    }
+
+    /** Serves whole requests on a free port, which it returns. */
+    static int listen(final EventLoop loop, final int maxBody, final ChannelHandler server) {
         final Channel listener =
                 new ServerBootstrap()
                         .group(loop)
@@ -58,14 +63,14 @@ final class SerialServer extends SimpleChannelInboundHandler<FullHttpRequest> {
                                         caller.pipeline()
                                                 .addLast(
                                                         new HttpRequestDecoder(),
-                                                        new HttpObjectAggregator(MAX_BODY),
-                                                        SerialServer.this);
+                                                        new HttpObjectAggregator(maxBody),
+                                                        server);
                                     }
                                 })
                         .bind(InetAddress.getLoopbackAddress(), 0)
                         .syncUninterruptibly()
                         .channel();
-        port = ((InetSocketAddress) listener.localAddress()).getPort();
+        return ((InetSocketAddress) listener.localAddress()).getPort();
     }
 
     @Override

@@ -53,4 +53,31 @@ class BenchServersCommandTest {
                 "share of keys that a killed leader moves .* met",
                 "share of keys that an added sandbox moves .* met");
     }
+
+    @Test
+    void shouldHoldTheLimitsOfTeams() {
+        Program.require("haproxy");
+        assertReports(
+                "teams",
+                "most requests of a limited team: Berth .* 2 +met",
+                "most requests at a server: Berth .* 2 +met",
+                "failed requests: Berth .* met",
+                "interactive wait, p99: Berth to six .* ms\\).*");
+    }
+
+    @Test
+    void shouldKeepConversationsOnTheirServers() {
+        Program.require("haproxy");
+        assertReports(
+                "prefixes",
+                "cached tokens to a perfect assignment: Berth .* met",
+                "failed requests: Berth .* met",
+                "failed requests: three HAProxy instances .* met");
+    }
+
+    @Test
+    void shouldCompareRoutingByModelWithPassingThrough() {
+        Stream.of("haproxy", "nginx", "wrk").forEach(Program::require);
+        assertReports("models", "CPU time, routed to passed through: Berth +at most 1.3 +\\d.*");
+    }
 }
