@@ -24,6 +24,8 @@ mkdir -p "$tools"
   from_conda poetry-2.5.1 poetry poetry=2.5.1 poetry-plugin-export=1.10.0
   # The S3-compatible server for backups. Debian has none.
   from_conda seaweedfs-4.18 weed seaweedfs=4.18
+  # A model server, with the SDK and the library that writes its model. Debian has none of them.
+  from_conda llama-9222 llama-server 'llama.cpp=9222=cpu*' openai=2.29.0 gguf=0.17.1 python=3.12
   # The client of gRPC. Debian has none.
   from_conda grpcurl-1 grpcurl grpcurl=1
 } &

@@ -42,6 +42,15 @@ class BalancerGuidesTest {
     }
 
     @Test
+    void shouldPrintWhatThePageOnPoolsShows() throws Exception {
+        Program.requireAll("python3", "curl");
+        Files.copy(Guide.ROOT.resolve("examples/servers/model.py"), directory.resolve("model.py"));
+        try (Guide guide = new Guide("docs/balancer/pools.md", directory)) {
+            guide.freePorts(8001, 8002, 8003, 9000).run(3);
+        }
+    }
+
+    @Test
     void shouldPrintWhatThePageOnSoakTestsShows() throws Exception {
         Program.require("python3");
         Files.copy(Guide.ROOT.resolve("examples/servers/model.py"), directory.resolve("model.py"));
