@@ -11,7 +11,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -154,7 +153,9 @@ final class PrefixCases {
                                     ServersBench.hostOf(POOL),
                                     "X-Ms: " + ms + "\r\n",
                                     messages + "],\"model\":\"alpha\"}");
-            final String[] words = Objects.toString(response, "0 0").split(" ");
+            final String[] words =
+                    (response == null ? "0 0" : response.substring(response.lastIndexOf('\n') + 1))
+                            .split(" ");
             replies.add(
                     new Reply(
                             Integer.parseInt(words[0]),
