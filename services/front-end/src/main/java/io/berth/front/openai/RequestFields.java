@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.json.Json;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,10 +30,8 @@ public final class RequestFields {
 
     private final byte[] bytes;
 
-    /**
-     * One character for each byte, because no search in an array is as fast as that of a string.
-     */
-    private final String text;
+    /** The same bytes, because Netty searches eight at a time. */
+    private final ByteBuf text;
 
     private int at;
     private String model;
@@ -42,7 +42,7 @@ public final class RequestFields {
 
     private RequestFields(final byte[] bytes) {
         this.bytes = bytes;
-        text = new String(bytes, ISO_8859_1);
+        text = Unpooled.wrappedBuffer(bytes);
     }
 
     /** Scans a body. One that is not a JSON object has neither a model nor prefixes. */
@@ -84,7 +84,7 @@ public final class RequestFields {
 
     private void scan() {
         // Some editors save a file with a byte order mark.
-        at = text.startsWith("\u00EF\u00BB\u00BF") ? 3 : 0;
+        at = bytes.length > 2 && text.getUnsignedMedium(0) == 0xEFBBBF ? 3 : 0;
         for (boolean hasMore = take('{'); hasMore && peek() == '"'; hasMore = take(',')) {
             final String name = readString();
             if (!take(':')) {
@@ -159,7 +159,7 @@ public final class RequestFields {
     private void skipString() {
         int backslashes = 1;
         while (backslashes % 2 == 1) {
-            at = text.indexOf('"', at + 1);
+            at = text.indexOf(at + 1, bytes.length, (byte) '"');
             if (at < 0) {
                 at = bytes.length;
                 return;
