@@ -48,7 +48,7 @@ public final class PoolFile {
     private static final String NONE = "none";
     private static final Pattern NAME = Pattern.compile("[\\w.-]{1,64}");
 
-    private final Fields top;
+    private final FileSection top;
     private final boolean isOpenAi;
 
     /** Where the file has each server's URL, and each route's site and shape. */
@@ -63,7 +63,7 @@ public final class PoolFile {
             throw root.error("the file must have settings such as 'pool: llm' and 'servers:'");
         }
         top =
-                new Fields(
+                new FileSection(
                         root,
                         "pool",
                         "protocol",
@@ -111,8 +111,8 @@ public final class PoolFile {
             throw top.get("pool")
                     .mustBe("NAME or TENANT/NAME, of letters, digits, '.', '-' and '_'");
         }
-        final Fields queue = new Fields(top.get("queue"), "timeout", "length");
-        final Fields sticky = new Fields(top.get("sticky"), "by", "wait");
+        final FileSection queue = new FileSection(top.get("queue"), "timeout", "length");
+        final FileSection sticky = new FileSection(top.get("sticky"), "by", "wait");
         final List<PoolSettings.Server> servers =
                 readServers(queue.duration("timeout", Duration.ZERO, SHORTEST, LONGEST));
         final Map<String, List<String>> keys = new HashMap<>();
@@ -155,7 +155,7 @@ public final class PoolFile {
                                 : Pool.NO_WAIT);
         final String site = siteOf(top, HostNames.labelOf(name));
         final List<String> hosts =
-                Fields.at(
+                FileSection.at(
                         top.get("hosts"),
                         () -> Site.empty(site).withHosts(top.texts("hosts")).hosts());
         final Map<String, List<HttpRoute>> routes =
@@ -172,7 +172,7 @@ public final class PoolFile {
         return new PoolSpec(tenant, name, front, balanced, site, hosts, routes);
     }
 
-    private String stickyOf(final Fields sticky) {
+    private String stickyOf(final FileSection sticky) {
         final String by = sticky.text("by", isOpenAi ? PREFIX : NONE);
         if (by.equalsIgnoreCase(PREFIX) && !isOpenAi) {
             throw sticky.get("by").error("a conversation's prefix needs 'protocol: openai'");
@@ -209,8 +209,8 @@ public final class PoolFile {
                 laidOn(top, new ServerAddress("localhost", "", initial), "localhost");
         final List<PoolSettings.Server> servers = new ArrayList<>();
         for (final Node item : top.items("servers")) {
-            final Fields server =
-                    new Fields(
+            final FileSection server =
+                    new FileSection(
                             item.isMap() ? item : Node.map(item.position(), Map.of("url", item)),
                             "url",
                             "slots",
@@ -226,7 +226,7 @@ public final class PoolFile {
                 throw server.get("url").mustBe("such as http://10.0.0.5:8000");
             }
             for (final String url :
-                    Fields.at(
+                    FileSection.at(
                             server.get("url"),
                             () -> ServerAddress.urlsIn(server.text("url", "")))) {
                 final Node first = places.putIfAbsent(url, item);
@@ -263,7 +263,7 @@ public final class PoolFile {
         return servers;
     }
 
-    private String modelsOf(final Fields server) {
+    private String modelsOf(final FileSection server) {
         final List<String> models = server.texts("models").stream().distinct().sorted().toList();
         if (!models.isEmpty() && !isOpenAi) {
             throw server.get("models").error("models need 'protocol: openai'");
@@ -288,8 +288,8 @@ public final class PoolFile {
         return text;
     }
 
-    private static Fields timeoutsOf(final Fields owner, final boolean isTop) {
-        return new Fields(
+    private static FileSection timeoutsOf(final FileSection owner, final boolean isTop) {
+        return new FileSection(
                 owner.get("timeouts"), isTop ? "first-byte" : "queue", "idle", "keep-alive");
     }
 
@@ -297,19 +297,20 @@ public final class PoolFile {
      * Returns the server at this URL with the settings of the map, and otherwise those of {@code
      * base}.
      */
-    private ServerAddress laidOn(final Fields map, final ServerAddress base, final String url) {
+    private ServerAddress laidOn(
+            final FileSection map, final ServerAddress base, final String url) {
         final Node written = map.get("health");
-        final Fields health =
-                new Fields(
+        final FileSection health =
+                new FileSection(
                         written.isScalar()
                                 ? Node.map(written.position(), Map.of("path", written))
                                 : written,
                         "path",
                         "timeout",
                         "host");
-        final Fields timeouts = timeoutsOf(map, map == top);
+        final FileSection timeouts = timeoutsOf(map, map == top);
         final ServerOptions before = base.options();
-        return Fields.at(
+        return FileSection.at(
                 written,
                 () ->
                         new ServerAddress(
@@ -368,8 +369,8 @@ public final class PoolFile {
                                 throw value.error(
                                         "a team must be a map with settings such as keys and limit");
                             }
-                            final Fields team =
-                                    new Fields(value, "keys", "limit", "weight", "priority");
+                            final FileSection team =
+                                    new FileSection(value, "keys", "limit", "weight", "priority");
                             keys.put(
                                     name,
                                     team.items("keys").stream()
@@ -392,7 +393,7 @@ public final class PoolFile {
     /** No error repeats the value, because it may be a key in clear text. */
     private static String digestOf(
             final Node key, final String team, final Map<String, String> owners) {
-        final String text = key.isScalar() ? Fields.textOf(key).toLowerCase(Locale.ROOT) : "";
+        final String text = key.isScalar() ? FileSection.textOf(key).toLowerCase(Locale.ROOT) : "";
         if (!text.startsWith(DIGEST) || !Sha256.isDigest(text.substring(DIGEST.length()))) {
             throw key.error(
                     "the file holds only a key's digest, as sha256: and 64 digits: 'berth teams create-key' prints a key and its digest");
@@ -409,14 +410,14 @@ public final class PoolFile {
 
     // ---- routes
 
-    private static String siteOf(final Fields map, final String ifAbsent) {
+    private static String siteOf(final FileSection map, final String ifAbsent) {
         final String site = map.text("site", ifAbsent).toLowerCase(Locale.ROOT);
         if (site.contains(".")) {
             throw map.get("site")
                     .error(
                             "a site is the first label of SITE.TENANT.DOMAIN: put a whole host name under 'hosts'");
         }
-        return Fields.at(map.get("site"), () -> Site.empty(site).name());
+        return FileSection.at(map.get("site"), () -> Site.empty(site).name());
     }
 
     private Map<String, List<HttpRoute>> readRoutes(
@@ -434,8 +435,8 @@ public final class PoolFile {
                 top.has("routes")
                         ? top.items("routes")
                         : List.of(Node.text(top.get("pool").position(), HttpRoute.DEFAULT))) {
-            final Fields entry =
-                    new Fields(
+            final FileSection entry =
+                    new FileSection(
                             item.isMap() ? item : Node.map(item.position(), Map.of("route", item)),
                             names);
             final Map<String, List<String>> settings =
@@ -444,7 +445,7 @@ public final class PoolFile {
                     .filter(entry::names)
                     .forEach(name -> settings.put(name, valuesOf(entry, name)));
             final HttpRoute route =
-                    Fields.at(
+                    FileSection.at(
                             item,
                             () ->
                                     RouteSettings.read(
@@ -466,10 +467,10 @@ public final class PoolFile {
     }
 
     /** An empty authorizer must not leave its route public. */
-    private static List<String> valuesOf(final Fields route, final String name) {
+    private static List<String> valuesOf(final FileSection route, final String name) {
         if (route.items(name).isEmpty()) {
             throw route.get(name).error(name + " has no value: give it one, or remove it");
         }
-        return route.items(name).stream().map(Fields::textOf).toList();
+        return route.items(name).stream().map(FileSection::textOf).toList();
     }
 }

@@ -11,14 +11,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** One map of a pool's file. Every fault is a {@link DocumentException} with its line. */
-final class Fields {
+final class FileSection {
     private static final int MAX_MISTAKES = 2;
     private static final int LONGEST_QUOTED = 24;
 
     private final Node map;
 
     /** Throws if the map has a key besides these. */
-    Fields(final Node map, final List<String> keys) {
+    FileSection(final Node map, final List<String> keys) {
         this.map = map;
         map.entries()
                 .forEach(
@@ -29,7 +29,7 @@ final class Fields {
                         });
     }
 
-    Fields(final Node map, final String... keys) {
+    FileSection(final Node map, final String... keys) {
         this(map, List.of(keys));
     }
 
