@@ -974,7 +974,7 @@
     <data name="name" id="5" type="varString" description="name of the function"/>
     <data name="address" id="6" type="varString" description="URL of the server, or the name of the worker that has offered it; at most 128 bytes"/>
     <data name="check" id="7" type="varString" description="ATTACH: path of the health check, at most 127 bytes; empty: it only connects"/>
-    <data name="options" id="8" type="varString" sinceVersion="6" description="ATTACH: further settings as words, at most 255 bytes, which the balancer only passes on; ATTACH_ADDRESS: URL of the name"/>
+    <data name="options" id="8" type="varString" sinceVersion="6" description="ATTACH: further settings as words, at most 255 bytes, which the balancer only passes on; ATTACH_ADDRESS, or DETACH of an address of a name: URL of that name"/>
   </sbe:message>
   <sbe:message name="ApplyPool" id="288" sinceVersion="6" description="Replaces the servers, teams and limits of a function, and its tenant's document (rule 77); answered with AdminResult">
     <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>

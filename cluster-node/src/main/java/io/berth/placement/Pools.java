@@ -65,21 +65,23 @@ public final class Pools {
 
     private RejectReason whyNot(final int function, final PoolSettings pool) {
         if (!core.servers.hasPoolQueue(function)
-                || !state.functions.get(function, FunctionTable.CODE).equals(PassThrough.CODE)
-                || !pool.servers().stream().allMatch(Pools::isValid)
-                || !pool.teams().stream().allMatch(Pools::isValid)
-                || pool.servers().stream().map(PoolSettings.Server::address).distinct().count()
-                        < pool.servers().size()) {
+                || !state.functions.get(function, FunctionTable.CODE).equals(PassThrough.CODE)) {
             return RejectReason.INVALID_ARGUMENT;
         }
-        final long newServers =
-                pool.servers().stream()
-                        .filter(one -> core.servers.find(function, one.address()) == NONE)
-                        .count();
-        final long newTeams =
-                pool.teams().stream()
-                        .filter(one -> state.pools.findTeam(function, one.name()) == NONE)
-                        .count();
+        int newServers = 0;
+        for (final PoolSettings.Server one : pool.servers()) {
+            if (!isValid(one) || countServers(pool.servers(), one.address()) > 1) {
+                return RejectReason.INVALID_ARGUMENT;
+            }
+            newServers += core.servers.find(function, one.address()) == NONE ? 1 : 0;
+        }
+        int newTeams = 0;
+        for (final PoolSettings.Team one : pool.teams()) {
+            if (!isValid(one)) {
+                return RejectReason.INVALID_ARGUMENT;
+            }
+            newTeams += state.pools.findTeam(function, one.name()) == NONE ? 1 : 0;
+        }
         if (core.servers.count(function) + newServers > ServerLimits.PER_FUNCTION
                 || servers.size() + newServers > servers.capacity()) {
             return RejectReason.TOO_MANY_SANDBOXES;
@@ -87,6 +89,23 @@ public final class Pools {
         return state.teams.size() + newTeams > state.teams.capacity()
                 ? RejectReason.TOO_MANY_TENANTS
                 : RejectReason.NONE;
+    }
+
+    private static int countServers(final List<PoolSettings.Server> list, final String address) {
+        int count = 0;
+        for (final PoolSettings.Server one : list) {
+            count += one.address().equals(address) ? 1 : 0;
+        }
+        return count;
+    }
+
+    private static boolean hasTeam(final List<PoolSettings.Team> list, final String name) {
+        for (final PoolSettings.Team one : list) {
+            if (one.name().equals(name)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isValid(final PoolSettings.Server server) {
@@ -127,7 +146,7 @@ public final class Pools {
         for (int team = state.pools.firstTeam(function); team != NONE; ) {
             final int next = state.pools.nextTeam(team);
             final String name = state.teams.get(team, TeamTable.NAME);
-            if (wanted.stream().noneMatch(one -> one.name().equals(name))) {
+            if (!hasTeam(wanted, name)) {
                 state.pools.removeTeam(function, team);
             }
             team = next;
@@ -140,7 +159,6 @@ public final class Pools {
             state.teams.set(team, TeamTable.WEIGHT, one.weight());
             state.teams.set(team, TeamTable.PRIORITY, one.priority());
         }
-        core.loans.endUnwanted(function);
     }
 
     private void replaceServers(final int function, final List<PoolSettings.Server> wanted) {
@@ -152,7 +170,7 @@ public final class Pools {
                 server = seats.nextServer(server)) {
             final String address = servers.get(server, ServerTable.ADDRESS);
             if (servers.get(server, ServerTable.DETACHED) == 0
-                    && wanted.stream().noneMatch(one -> one.address().equals(address))) {
+                    && countServers(wanted, address) == 0) {
                 followName(function, server);
             }
         }
@@ -226,6 +244,8 @@ public final class Pools {
         }
         state.deployments.set(
                 state.versions.deployment(function), DeploymentTable.MODELS_DIFFER, differ ? 1 : 0);
-        core.loans.endUnwanted(function);
+        if (state.pools.isShared(function)) {
+            core.recalls.endUnwanted(function);
+        }
     }
 }

@@ -545,14 +545,16 @@ final class Recalls {
     // ---- revoking bookings
 
     /**
-     * Revokes the bookings of a function that is deleted, disabled, redeployed or no longer allows
-     * bookings. If the function exceeds its limit, revokes the oldest until it no longer does.
+     * Revokes the bookings of a function that is deleted, disabled, redeployed, shared or no longer
+     * allows bookings. If the function exceeds its limit, revokes the oldest until it no longer
+     * does.
      */
     void endUnwanted(final int ofFunction) {
         core.loans.endUnwanted(ofFunction);
         final boolean isOff =
                 functions.get(ofFunction, FunctionTable.DELETED) == 1
                         || core.limits.isDisabled(ofFunction)
+                        || state.pools.isShared(ofFunction)
                         || !core.bookings.areAllowed(ofFunction);
         int booking = open.ofFunction.first(ofFunction);
         while (booking != NONE) {

@@ -77,6 +77,9 @@ public final class Servers {
         if (change.action() == ServerAction.ATTACH) {
             return attach(function, change);
         }
+        if (isOutdated(function, change)) {
+            return RejectReason.ALREADY_EXISTS;
+        }
         if (change.action() == ServerAction.ATTACH_ADDRESS) {
             return core.pools.attachAddress(
                     function, change.address(), find(function, change.options()));
@@ -103,6 +106,21 @@ public final class Servers {
         tend(server, function);
         reviewResting(function);
         return RejectReason.NONE;
+    }
+
+    /**
+     * While the leader has resolved a name, an operator may have given one of its addresses to
+     * something else.
+     */
+    private boolean isOutdated(final int function, final ChangeServer change) {
+        final int server = find(function, change.address());
+        final boolean isForName =
+                change.action() == ServerAction.ATTACH_ADDRESS
+                        || change.action() == ServerAction.DETACH && !change.options().isEmpty();
+        return isForName
+                && server != NONE
+                && servers.get(server, ServerTable.DETACHED) == 0
+                && !servers.get(server, ServerTable.DNS_NAME).equals(change.options());
     }
 
     private void detachWithAddresses(final int function, final int server) {
@@ -247,7 +265,9 @@ public final class Servers {
 
     /** Detaches the servers of a function that is being deleted. */
     void detachAll(final int function) {
-        core.pools.replaceTeams(function, List.of());
+        if (state.pools.isPool(function)) {
+            core.pools.replaceTeams(function, List.of());
+        }
         for (int one = seats.firstServer(function); one != NONE; one = seats.nextServer(one)) {
             servers.set(one, ServerTable.DETACHED, 1);
             review(one);

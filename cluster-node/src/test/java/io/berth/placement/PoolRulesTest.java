@@ -7,12 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.berth.placement.message.OperatorRequests.SetBookings;
 import io.berth.placement.message.ServerRequests.ApplyPool;
 import io.berth.placement.message.ServerRequests.ChangeServer;
 import io.berth.placement.state.ServerTable;
+import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.ServerAction;
 import io.berth.schemas.protocol.ServerReport;
+import io.berth.wire.InvokeFlags;
 import io.berth.wire.PassThrough;
 import io.berth.wire.PoolSettings;
 import io.berth.wire.PoolSettings.Server;
@@ -338,6 +341,29 @@ class PoolRulesTest {
                 List.of(
                         routed.state().servers.get(1, ServerTable.DETACHED),
                         routed.state().servers.get(2, ServerTable.DETACHED)));
+    }
+
+    @Test
+    void shouldIgnoreWhatTheLeaderHasResolvedForAnAddressThatIsListedByNow() {
+        apply(List.of(new Server(A, "", 2, 1, "", true), server(B, 5, "")));
+        for (final ServerAction action :
+                List.of(ServerAction.ATTACH_ADDRESS, ServerAction.DETACH)) {
+            assertEquals(
+                    RejectReason.ALREADY_EXISTS,
+                    routed.cell.ask(new ChangeServer(ADMIN, 1, action, 0, "acme", "f", B, "", A)));
+        }
+    }
+
+    @Test
+    void shouldEndTheBookingsOfAPoolThatGetsTeams() {
+        routed.worker.use();
+        routed.cell.receive(new SetBookings(ADMIN, 1, "acme", "f", BookingMode.ON));
+        apply(List.of(server(A, 4, "")));
+        routed.call(function, MAY_WAIT | InvokeFlags.MAY_BOOK);
+        assertEquals(1, routed.state().openBookings.size());
+
+        apply(List.of(server(A, 4, "")), new Team("chat", 0, 1, 1));
+        assertEquals(0, routed.state().openBookings.size());
     }
 
     @Test

@@ -50,7 +50,7 @@ final class BorrowWriter {
                     .report(server.report)
                     .awaitedUpTo(server.awaited == 0 ? 0 : server.granted + server.awaited);
         }
-        final Lane lane = borrower.lane;
+        final PoolLane lane = borrower.lane;
         if (borrower.id == 0) {
             final int slash = lane.function().indexOf('/');
             message.tenant(lane.function().substring(0, slash))

@@ -36,7 +36,7 @@ final class Borrower {
     private static final long UNLENT_NS = 5_000_000_000L;
     private static final long RETRY_AFTER_NS = 100_000_000L;
 
-    final Lane lane;
+    final PoolLane lane;
     final long handle;
     final List<LentServer> servers = new ArrayList<>();
     final SlotReserve reserve = new SlotReserve(this);
@@ -93,7 +93,7 @@ final class Borrower {
     private long limitCurrent;
     private long limitAllowed;
 
-    Borrower(final Borrowing owner, final Lane lane, final long handle) {
+    Borrower(final Borrowing owner, final PoolLane lane, final long handle) {
         this.owner = owner;
         this.lane = lane;
         this.handle = handle;
@@ -170,7 +170,7 @@ final class Borrower {
         return all;
     }
 
-    private long deadlineNs(final SlotRequest request) {
+    long deadlineNs(final SlotRequest request) {
         return request.arrivedNs + (queueTimeoutNs == 0 ? request.waitNs : queueTimeoutNs);
     }
 

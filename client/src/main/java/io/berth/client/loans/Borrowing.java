@@ -21,7 +21,7 @@ public final class Borrowing implements LoanProtocol {
     private final BorrowWriter writer = new BorrowWriter();
 
     /** The borrowers that take new requests. */
-    private final Map<Lane, Borrower> current = new HashMap<>();
+    private final Map<PoolLane, Borrower> current = new HashMap<>();
 
     /** These and the former ones, which still have requests to end and slots to return. */
     private final Long2ObjectHashMap<Borrower> byHandle = new Long2ObjectHashMap<>();
@@ -56,7 +56,7 @@ public final class Borrowing implements LoanProtocol {
      *
      * @return the server, or null if the request is told later.
      */
-    public LentServer take(final Lane lane, final SlotRequest request, final long nowNs) {
+    public LentServer take(final PoolLane lane, final SlotRequest request, final long nowNs) {
         final LentServer server;
         final boolean isDue;
         synchronized (this) {
@@ -137,7 +137,7 @@ public final class Borrowing implements LoanProtocol {
         }
     }
 
-    private Borrower borrowerOf(final Lane lane) {
+    private Borrower borrowerOf(final PoolLane lane) {
         Borrower borrower = current.get(lane);
         if (borrower == null) {
             borrower = new Borrower(this, lane, ++handles);

@@ -85,7 +85,12 @@ final class HomeWaits {
      */
     void poll(final long nowNs) {
         for (final SlotRequest request : insisting.isEmpty() ? insisting : List.copyOf(insisting)) {
-            final long untilNs = request.arrivedNs + request.homeWaitNs;
+            // Another server is better than a refusal.
+            final long untilNs =
+                    request.arrivedNs
+                            + Math.min(
+                                    request.homeWaitNs,
+                                    (borrower.deadlineNs(request) - request.arrivedNs) / 2);
             if (nowNs < untilNs) {
                 borrower.dueAt(untilNs);
             } else if (request.stamp <= borrower.sentStamp) {

@@ -71,7 +71,7 @@ class BorrowingTest implements LoanProtocol.Session {
     private int serveAfter(final long waitMs) {
         final List<LentServer> served = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
-            borrowing.take(Lane.of("t/f"), requestOf(10_000, served::add), 0);
+            borrowing.take(PoolLane.of("t/f"), requestOf(10_000, served::add), 0);
         }
         borrowing.poll(0, this);
         respond(
@@ -93,7 +93,8 @@ class BorrowingTest implements LoanProtocol.Session {
     /** Lets a request wait for 50 ms. */
     private void waitFrom(final long ms) {
         borrowing.poll(ms * MS, this);
-        borrowing.take(Lane.of("t/f"), requestOf(50, server -> fail("no slot is lent")), ms * MS);
+        borrowing.take(
+                PoolLane.of("t/f"), requestOf(50, server -> fail("no slot is lent")), ms * MS);
         borrowing.poll(ms * MS, this);
         if (ms > 0) {
             borrowing.poll((ms + 50) * MS, this);

@@ -18,10 +18,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 
 /** Copies the teams and queues of pools out of the state. Runs on the state machine's thread. */
 public final class PoolView {
+    private static final long NS_PER_MS = 1_000_000;
+
     private final PlacementCore core;
     private final PlacementState state;
     private final BorrowerTable borrowers;
@@ -109,10 +110,10 @@ public final class PoolView {
                 borrowers.get(borrower, BorrowerTable.TICKETS),
                 ticket == NONE
                         ? 0
-                        : TimeUnit.NANOSECONDS.toMillis(
-                                state.nowNs()
+                        : (state.nowNs()
                                         - state.invocations.get(
-                                                ticket, InvocationTable.QUEUED_AT_NS)),
+                                                ticket, InvocationTable.QUEUED_AT_NS))
+                                / NS_PER_MS,
                 cause,
                 cause == RejectReason.NO_SERVER
                         ? whyNoServer(function, model)

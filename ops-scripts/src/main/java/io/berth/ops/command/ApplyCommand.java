@@ -82,6 +82,7 @@ public final class ApplyCommand extends AdminCommand implements ChangesCluster {
                 final PoolSpec before = stored.specWith(wanted.site());
                 final List<String> changes =
                         PoolDifference.between(before, stored.stage(file, output::tell));
+                refuseChangeOfDns(list.read().servers());
                 refuseDuplicates(cell);
                 if (changes.isEmpty() || isDryRun || commit(cell, stored)) {
                     return report(list, before, changes);
@@ -93,6 +94,27 @@ public final class ApplyCommand extends AdminCommand implements ChangesCluster {
             throw new Failure("cannot apply " + path + ": " + Errors.reason(ex), ex);
         }
         throw new Failure("the routes of tenant " + wanted.tenant() + " keep changing: try again");
+    }
+
+    /**
+     * The same machine would get new slots while its old ones drain, or else have none meanwhile.
+     */
+    private void refuseChangeOfDns(final List<ServerStatus> attached) {
+        for (final PoolSettings.Server server : wanted.balanced().servers()) {
+            if (attached.stream()
+                    .anyMatch(
+                            one ->
+                                    server.address()
+                                            .equals(
+                                                    server.isName()
+                                                            ? one.address()
+                                                            : one.settings().name()))) {
+                throw file.errorAt(
+                        server.address(),
+                        "%s is attached with 'dns: %s': keep that setting, or remove the server in one apply and add it in the next"
+                                .formatted(server.address(), !server.isName()));
+            }
+        }
     }
 
     private void refuseDuplicates(final AdminSession cell) {

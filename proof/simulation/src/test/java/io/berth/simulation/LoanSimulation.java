@@ -3,7 +3,7 @@ package io.berth.simulation;
 import static io.berth.simulation.model.VirtualTime.MS;
 import static io.berth.simulation.model.VirtualTime.SECOND;
 
-import io.berth.client.loans.Lane;
+import io.berth.client.loans.PoolLane;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.message.OperatorRequests.DeleteFunction;
 import io.berth.placement.message.OperatorRequests.SetTenant;
@@ -158,8 +158,8 @@ public final class LoanSimulation {
             while (last.isAwake() && last.open() < slots) {
                 last.request(
                         isPool
-                                ? new Lane(FUNCTION, "open", ServerLimits.ANY_MODEL)
-                                : Lane.of(FUNCTION),
+                                ? new PoolLane(FUNCTION, "open", ServerLimits.ANY_MODEL)
+                                : PoolLane.of(FUNCTION),
                         0,
                         true,
                         5 * SECOND);
@@ -229,11 +229,11 @@ public final class LoanSimulation {
                     random.perMille(10) ? 15 * SECOND : random.perMille(500) ? 4 * MS : 300 * MS;
             frontEnd.request(
                     isPool
-                            ? new Lane(
+                            ? new PoolLane(
                                     FUNCTION,
                                     TEAMS.get(random.below(TEAMS.size())).name(),
                                     MODELS.get(random.below(2)))
-                            : Lane.of(FUNCTION),
+                            : PoolLane.of(FUNCTION),
                     random.perMille(300) ? StickyKey.hash("key-" + random.below(6)) : 0,
                     random.perMille(800),
                     random.between(MS, longestNs));

@@ -4,8 +4,8 @@ import static io.berth.simulation.model.VirtualTime.MS;
 import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.client.loans.Borrowing;
-import io.berth.client.loans.Lane;
 import io.berth.client.loans.LentServer;
+import io.berth.client.loans.PoolLane;
 import io.berth.client.loans.SlotRequest;
 import io.berth.client.protocol.ClientProtocol;
 import io.berth.client.protocol.EndReason;
@@ -40,13 +40,16 @@ final class SimulatedFrontEnd {
         private final Borrowing owner = borrowing;
         private final long arrivedAtNs = world.time.nowNs();
         private final long takesNs;
-        private final Lane lane;
+        private final PoolLane lane;
         private LentServer server;
         private long begunNs;
         private long endNs;
 
         private Request(
-                final Lane lane, final long keyHash, final boolean mayWait, final long takesNs) {
+                final PoolLane lane,
+                final long keyHash,
+                final boolean mayWait,
+                final long takesNs) {
             super(
                     keyHash,
                     lane.team().isEmpty() ? NO_HOME_WAIT : random.below(3) * 100 * MS,
@@ -95,7 +98,8 @@ final class SimulatedFrontEnd {
         return client.isResponsive() && protocol == client.protocol;
     }
 
-    void request(final Lane lane, final long keyHash, final boolean mayWait, final long takesNs) {
+    void request(
+            final PoolLane lane, final long keyHash, final boolean mayWait, final long takesNs) {
         final Request request = new Request(lane, keyHash, mayWait, takesNs);
         waiting.add(request);
         final LentServer server = borrowing.take(lane, request, client.localNowNs());
@@ -122,7 +126,7 @@ final class SimulatedFrontEnd {
     }
 
     /** Counts the requests of some lanes that a server works on. */
-    int requestsAt(final String url, final Predicate<Lane> counts) {
+    int requestsAt(final String url, final Predicate<PoolLane> counts) {
         int count = 0;
         for (final Request one : sent) {
             count +=

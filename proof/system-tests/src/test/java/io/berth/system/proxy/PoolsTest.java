@@ -31,6 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pools from files, before servers that the tests script. */
 @Tag("long")
@@ -159,8 +161,10 @@ class PoolsTest extends ProxyFixture {
                 story);
     }
 
-    @Test
-    void shouldRefuseARevokedKeyEvenIfItsRequestWaits() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"off", "5m"})
+    void shouldRefuseARevokedKeyEvenIfItsRequestWaits(final String outage) throws Exception {
+        berth("policy set --outage", outage);
         applyTeams();
         final Wire running = post("/hold", "batch-key");
         next();
@@ -168,11 +172,11 @@ class PoolsTest extends ProxyFixture {
         awaitQueue("batch alpha 1");
 
         apply(file.replace(digestOf("batch-key"), digestOf("new-key")));
-        assertStatus(401, post("/late", "batch-key").head());
         held.release();
 
         assertStatus(200, running.head());
         assertStatus(401, waiting.head());
+        assertStatus(401, post("/late", "batch-key").head());
         assertStatus(200, post("/new", "new-key").head());
         assertTrue(next().startsWith("a POST /new"));
     }
@@ -249,6 +253,17 @@ class PoolsTest extends ProxyFixture {
     }
 
     @Test
+    void shouldTakeAnotherServerBeforeTheQueueTimesOut() throws Exception {
+        apply(
+                "servers: ['%s', '%s']\nsticky: {by: header.X-User, wait: 1m}\nqueue: {timeout: 4s}\n"
+                        .formatted(server("a"), server("b")));
+        request("GET /hold", "X-User: ada|");
+        next();
+
+        assertStatus(200, request("GET /", "X-User: ada|").head());
+    }
+
+    @Test
     void shouldExportWhatCommandsHaveBuiltAndChangeNothingForAWrongFile() throws Exception {
         berth(
                 "servers attach %s %s --slots 3 --cancel --timeout 5m"
@@ -292,6 +307,14 @@ class PoolsTest extends ProxyFixture {
         assertStatus(200, running.head());
         assertTrue(applied.join().contains("is changed"));
         assertTrue(apply(file).contains("is unchanged"));
+        assertTrue(
+                cluster.berthByAddress()
+                        .expect(
+                                2,
+                                "apply",
+                                write("servers: [{url: '%s', dns: false}]\n".formatted(named)))
+                        .text()
+                        .contains("is attached with 'dns: true'"));
     }
 
     @Test

@@ -27,6 +27,7 @@ public final class FunctionDirectory {
     private final UrlDirectory urls;
     private final SiteCatalog sites;
     private final PoolDirectory pools;
+    private final LeaderWatch leader;
     private final Lookups<TenantHost, HostContent> hosts;
     private final Tenants tenants;
     private final RecursionPolicies recursion;
@@ -35,6 +36,7 @@ public final class FunctionDirectory {
     public FunctionDirectory(final Catalog catalog, final LeaderWatch leader) {
         urls = new UrlDirectory(this::findUrl, leader);
         this.catalog = catalog;
+        this.leader = leader;
         catalog.onChange(this::forget);
         lists = new FunctionPages(catalog);
         recursion = new RecursionPolicies(this::recursionOf, leader);
@@ -60,6 +62,10 @@ public final class FunctionDirectory {
         hosts.refresh();
         urls.refresh();
         recursion.refresh();
+        // Without an outage policy, only a new request would have a host or a URL read again.
+        if (leader.generation() == LeaderWatch.NO_GENERATION && !leader.isAway()) {
+            pools.refresh();
+        }
     }
 
     /** Returns the tenants' sites. */

@@ -2,6 +2,7 @@ package io.berth.front.directory;
 
 import io.berth.catalog.PoolCatalog;
 import io.berth.catalog.TenantStorage;
+import io.berth.errors.Failure;
 import io.berth.front.http.LambdaError;
 import io.berth.front.pool.ServedPool;
 import java.io.IOException;
@@ -25,6 +26,20 @@ final class PoolDirectory {
 
     PoolDirectory(final TenantStorage storage) {
         this.storage = storage;
+    }
+
+    /** Reads the documents again whose keys waiting requests depend on. */
+    void refresh() {
+        byTenant.forEach(
+                (tenant, snapshot) -> {
+                    try {
+                        if (snapshot.pools.values().stream().anyMatch(ServedPool::hasKeysInUse)) {
+                            read(tenant);
+                        }
+                    } catch (final LambdaError | Failure unavailable) {
+                        // Without a leader, no request gets a slot, and the next round tries again.
+                    }
+                });
     }
 
     Snapshot read(final String tenant) {

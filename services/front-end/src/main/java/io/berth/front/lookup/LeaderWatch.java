@@ -14,7 +14,7 @@ public record LeaderWatch(Supplier<LeaderContact> contact, LongSupplier clock) {
     /** The cause that requests are refused with while the leader {@link #isAway is away}. */
     public static final String AWAY = "the cluster has no leader or is unreachable";
 
-    static final long NO_GENERATION = -1;
+    public static final long NO_GENERATION = -1;
 
     /** Longer than a failover, during which requests should wait instead of failing. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
@@ -33,7 +33,7 @@ public record LeaderWatch(Supplier<LeaderContact> contact, LongSupplier clock) {
     /**
      * Returns the generation of the configuration that may be served, or {@link #NO_GENERATION}.
      */
-    long generation() {
+    public long generation() {
         final LeaderContact last = contact.get();
         return last.isWithinPolicy(clock.getAsLong()) ? last.generation() : NO_GENERATION;
     }

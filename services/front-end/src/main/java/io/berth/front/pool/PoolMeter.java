@@ -1,7 +1,7 @@
 package io.berth.front.pool;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.berth.client.loans.Lane;
+import io.berth.client.loans.PoolLane;
 import io.berth.front.http.PassRecord;
 import io.berth.metrics.Samples;
 import java.util.Map;
@@ -13,11 +13,11 @@ public final class PoolMeter {
      */
     private static final int MAX_LANES = 8_192;
 
-    private final Map<Lane, Totals> lanes =
+    private final Map<PoolLane, Totals> lanes =
             Caffeine.newBuilder()
                     .executor(Runnable::run)
                     .maximumSize(MAX_LANES)
-                    .<Lane, Totals>build()
+                    .<PoolLane, Totals>build()
                     .asMap();
 
     private record Totals(
@@ -38,7 +38,7 @@ public final class PoolMeter {
         }
     }
 
-    void count(final Lane lane, final PassRecord request) {
+    void count(final PoolLane lane, final PassRecord request) {
         final PassRecord.Tokens tokens =
                 request.tokens == null ? PassRecord.Tokens.NONE : request.tokens;
         lanes.merge(

@@ -1,6 +1,6 @@
 package io.berth.front.pool;
 
-import io.berth.client.loans.Lane;
+import io.berth.client.loans.PoolLane;
 import io.berth.client.loans.SlotRequest;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.PassRecord;
@@ -32,7 +32,7 @@ public final class PoolRequest {
     /** Null if the pool has no teams. */
     private final ServedPool.Key key;
 
-    private Lane lane;
+    private PoolLane lane;
     private long conversation;
     private boolean waitsForHome = true;
 
@@ -56,7 +56,7 @@ public final class PoolRequest {
         this.request = request;
         this.meter = meter;
         key = pool.admit(request, claim);
-        lane = new Lane(function, key == null ? "" : key.team, "");
+        lane = new PoolLane(function, key == null ? "" : key.team, "");
         record.team = key == null ? null : key.team;
     }
 
@@ -77,7 +77,7 @@ public final class PoolRequest {
                         asked -> {
                             record.model = asked.model();
                             lane =
-                                    new Lane(
+                                    new PoolLane(
                                             lane.function(),
                                             lane.team(),
                                             OpenAiApi.modelFor(request, asked, settings.models()));
@@ -94,7 +94,7 @@ public final class PoolRequest {
                         });
     }
 
-    public Lane lane() {
+    public PoolLane lane() {
         return lane;
     }
 
@@ -137,10 +137,16 @@ public final class PoolRequest {
         tokens.add(part);
     }
 
+    /** Notes that the request asks for a slot, so that {@link #end} will follow. */
+    public void begin() {
+        pool.open.incrementAndGet();
+    }
+
     /** Counts the request, unless that is done. */
     public void end() {
         if (!isEnded) {
             isEnded = true;
+            pool.open.decrementAndGet();
             pool.conversations.end(conversation);
             record.tokens = tokens == null ? null : tokens.count();
             meter.count(lane, record);

@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** One version of a pool's settings, prepared for serving. Thread-safe. */
 public final class ServedPool {
@@ -20,6 +21,9 @@ public final class ServedPool {
 
     final Pool settings;
     final Conversations conversations;
+
+    /** The open requests of all versions. */
+    final AtomicInteger open;
 
     /** By digest. A key is the same object in all versions that have it. */
     private final Map<String, Key> keys = new HashMap<>();
@@ -37,6 +41,7 @@ public final class ServedPool {
     /** Revokes the keys that only the former version has. That is null for a new pool. */
     public ServedPool(final Pool settings, final ServedPool former) {
         this.settings = settings;
+        open = former == null ? new AtomicInteger() : former.open;
         conversations = former == null ? new Conversations() : former.conversations;
         settings.keys()
                 .forEach(
@@ -53,6 +58,11 @@ public final class ServedPool {
         if (former != null) {
             former.keys.forEach((digest, key) -> key.isRevoked = keys.get(digest) != key);
         }
+    }
+
+    /** Returns whether a request may be waiting whose key could be revoked. */
+    public boolean hasKeysInUse() {
+        return !keys.isEmpty() && open.get() > 0;
     }
 
     public Pool settings() {

@@ -1,6 +1,6 @@
 package io.berth.front.proxy;
 
-import io.berth.client.loans.Lane;
+import io.berth.client.loans.PoolLane;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.Rejection;
 import io.berth.front.http.Request;
@@ -15,7 +15,7 @@ public interface PassedCall {
     /** Returns the request, whose headers are the end-to-end ones that the server gets. */
     Request request();
 
-    Lane lane();
+    PoolLane lane();
 
     /** Returns null unless the function is a pool with settings for front ends. */
     PoolRequest pooled();

@@ -1,7 +1,7 @@
 package io.berth.front.proxy;
 
-import io.berth.client.loans.Lane;
 import io.berth.client.loans.LentServer;
+import io.berth.client.loans.PoolLane;
 import io.berth.client.loans.SlotRequest;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.Rejection;
@@ -187,7 +187,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
     }
 
     private void identify(final int server) {
-        final Lane lane = call.lane();
+        final PoolLane lane = call.lane();
         record.id =
                 new PassId(
                                 System.currentTimeMillis()

@@ -2,7 +2,7 @@ package io.berth.front.url;
 
 import io.berth.aws.FunctionName;
 import io.berth.client.InvocationResult;
-import io.berth.client.loans.Lane;
+import io.berth.client.loans.PoolLane;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.Rejection;
 import io.berth.front.http.LambdaError;
@@ -26,7 +26,7 @@ final class ServerCall implements PassedCall {
     private final HttpCalls calls;
     private final Request request;
     private final FunctionName function;
-    private final Lane lane;
+    private final PoolLane lane;
     private final String key;
     private final String target;
     private final boolean isUpgrade;
@@ -52,7 +52,7 @@ final class ServerCall implements PassedCall {
         this.pooled = pooled;
         lane =
                 pooled == null
-                        ? Lane.of(function.tenant() + '/' + function.inCluster())
+                        ? PoolLane.of(function.tenant() + '/' + function.inCluster())
                         : pooled.lane();
         this.key = key;
         this.trace = trace;
@@ -76,7 +76,7 @@ final class ServerCall implements PassedCall {
     }
 
     @Override
-    public Lane lane() {
+    public PoolLane lane() {
         return lane;
     }
 

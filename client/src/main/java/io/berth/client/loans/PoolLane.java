@@ -7,9 +7,9 @@ package io.berth.client.loans;
  * @param team empty unless the pool has teams.
  * @param model empty unless the pool's servers list models.
  */
-public record Lane(String function, String team, String model) {
+public record PoolLane(String function, String team, String model) {
     /** Returns the lane of requests without a team or a model. */
-    public static Lane of(final String function) {
-        return new Lane(function, "", "");
+    public static PoolLane of(final String function) {
+        return new PoolLane(function, "", "");
     }
 }
