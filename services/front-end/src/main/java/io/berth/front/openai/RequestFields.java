@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.json.Json;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.Checksum;
@@ -24,14 +26,15 @@ public final class RequestFields {
     private static final int FIRST_PREFIX = 512;
 
     private static final int LONGEST_MODEL = 2_048;
+    private static final byte[] BYTE_ORDER_MARK = "\uFEFF".getBytes(UTF_8);
+    private static final long ONES = 0x0101_0101_0101_0101L;
+    private static final VarHandle WORDS =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final Pattern FORM_FIELD =
             Pattern.compile(
                     "(?i)\\r\\ncontent-disposition: *form-data; *name=\"?model\"?\\r\\n(?:[^\\r\\n]+\\r\\n){0,4}\\r\\n([^\\r\\n]{1,512})\\r\\n");
 
     private final byte[] bytes;
-
-    /** The same bytes, because Netty searches eight at a time. */
-    private final ByteBuf text;
 
     private int at;
     private String model;
@@ -42,7 +45,6 @@ public final class RequestFields {
 
     private RequestFields(final byte[] bytes) {
         this.bytes = bytes;
-        text = Unpooled.wrappedBuffer(bytes);
     }
 
     /** Scans a body. One that is not a JSON object has neither a model nor prefixes. */
@@ -84,7 +86,10 @@ public final class RequestFields {
 
     private void scan() {
         // Some editors save a file with a byte order mark.
-        at = bytes.length > 2 && text.getUnsignedMedium(0) == 0xEFBBBF ? 3 : 0;
+        at =
+                Arrays.mismatch(bytes, BYTE_ORDER_MARK) == BYTE_ORDER_MARK.length
+                        ? BYTE_ORDER_MARK.length
+                        : 0;
         for (boolean hasMore = take('{'); hasMore && peek() == '"'; hasMore = take(',')) {
             final String name = readString();
             if (!take(':')) {
@@ -107,7 +112,8 @@ public final class RequestFields {
         start = at;
         prefixes = 0;
         do {
-            final String role = take('{') ? readRole() : null;
+            final boolean needsRole = prefixes == 0 || !isFollowUp;
+            final String role = needsRole && take('{') ? readRole() : null;
             skipValue();
             isFollowUp |= "assistant".equals(role);
             if (prefixes < MAX_PREFIXES && (prefixes > 0 || "user".equals(role))) {
@@ -159,7 +165,7 @@ public final class RequestFields {
     private void skipString() {
         int backslashes = 1;
         while (backslashes % 2 == 1) {
-            at = text.indexOf(at + 1, bytes.length, (byte) '"');
+            at = findQuote(at + 1);
             if (at < 0) {
                 at = bytes.length;
                 return;
@@ -170,6 +176,25 @@ public final class RequestFields {
             }
         }
         at++;
+    }
+
+    /** Returns the index of the next quote, or -1. It tests eight bytes at a time. */
+    private int findQuote(final int from) {
+        int index = from;
+        for (; index <= bytes.length - Long.BYTES; index += Long.BYTES) {
+            final long word = (long) WORDS.get(bytes, index) ^ ONES * '"';
+            final long found =
+                    (word - ONES)
+                            & ~word
+                            & ONES << 7; // The lowest bit set is in the first zero byte.
+            if (found != 0) {
+                return index + Long.numberOfTrailingZeros(found) / Byte.SIZE;
+            }
+        }
+        while (index < bytes.length && bytes[index] != '"') {
+            index++;
+        }
+        return index < bytes.length ? index : -1;
     }
 
     /** Returns null if the string is too long for a name, or invalid. */
