@@ -20,9 +20,12 @@ public record PoolStatus(
         List<Team> teams,
         List<Lane> lanes,
         int stranded) {
+    /** A team with the slots that it holds and the requests that it has waiting. */
     public record Team(PoolSettings.Team settings, int held, int waiting) {}
 
     /**
+     * The requests that one front end has of one team for one model.
+     *
      * @param longestMs the age of the oldest ticket, or 0.
      * @param cause what the requests wait for, or NONE.
      * @param why the same in words, or empty.
