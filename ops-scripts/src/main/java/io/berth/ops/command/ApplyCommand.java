@@ -82,8 +82,9 @@ public final class ApplyCommand extends AdminCommand implements ChangesCluster {
                 final PoolSpec before = stored.specWith(wanted.site());
                 final List<String> changes =
                         PoolDifference.between(before, stored.stage(file, output::tell));
-                refuseChangeOfDns(list.read().servers());
-                refuseDuplicates(cell);
+                final List<ServerStatus> attached = list.read().servers();
+                refuseChangeOfDns(attached);
+                refuseDuplicates(cell, attached);
                 if (changes.isEmpty() || isDryRun || commit(cell, stored)) {
                     return report(list, before, changes);
                 }
@@ -117,13 +118,19 @@ public final class ApplyCommand extends AdminCommand implements ChangesCluster {
         }
     }
 
-    private void refuseDuplicates(final AdminSession cell) {
+    private void refuseDuplicates(final AdminSession cell, final List<ServerStatus> attached) {
         if (!file.allowsDuplicates()) {
-            // The leader leaves out those addresses of a name that are attached already.
+            // Once a name is attached, the leader leaves out its addresses that others have.
             final List<String> urls =
                     wanted.balanced().servers().stream()
-                            .filter(one -> !one.isName())
                             .map(PoolSettings.Server::address)
+                            .filter(
+                                    url ->
+                                            attached.stream()
+                                                    .noneMatch(
+                                                            one ->
+                                                                    url.equals(
+                                                                            one.settings().name())))
                             .toList();
             new ServerList(cell, "", "")
                     .findDuplicate(wanted.tenant(), wanted.name(), urls)
@@ -132,7 +139,7 @@ public final class ApplyCommand extends AdminCommand implements ChangesCluster {
                                 throw file.errorAt(
                                         twin.url(),
                                         twin.problem()
-                                                + ": detach it there first, or set 'allow-duplicate: true'");
+                                                + ": remove that server in a change of its own first, or set 'allow-duplicate: true'");
                             });
         }
     }
@@ -185,6 +192,9 @@ public final class ApplyCommand extends AdminCommand implements ChangesCluster {
     private Map<String, ?> report(
             final ServerList list, final PoolSpec before, final List<String> changes) {
         changes.forEach(line -> out.println(PlainText.printable(line)));
+        if (before != null && !before.front().keys().isEmpty() && wanted.front().keys().isEmpty()) {
+            output.tell("berth: without teams, the pool asks its callers for no key");
+        }
         final boolean isApplied = !changes.isEmpty() && !isDryRun;
         final List<String> urls =
                 wanted.routes().keySet().stream()

@@ -229,6 +229,10 @@ public final class PoolFile {
                     FileSection.at(
                             server.get("url"),
                             () -> ServerAddress.urlsIn(server.text("url", "")))) {
+                if (isOpenAi && url.endsWith("/v1")) {
+                    throw item.error(
+                            "leave /v1 out of the URL, because the paths of OpenAI's API begin with it");
+                }
                 final Node first = places.putIfAbsent(url, item);
                 if (first != null) {
                     throw item.error(

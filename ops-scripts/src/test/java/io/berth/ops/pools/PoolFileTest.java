@@ -127,6 +127,7 @@ class PoolFileTest {
         weight: 2 | wieght: 2 | 4: 'wieght' is not a setting here: write weight
         slots: 8 | slots: 0 | 4: slots must be 1 to 10000, not '0'
         10.0.0.2:8000 | GPU:8000/ | 5: http://gpu:8000 is in line 4 already
+        10.0.0.2:8000 | 10.0.0.2:8000/v1/ | 5: leave /v1 out of the URL
         models: alpha | slots: 2 | 5: this server must list its models
         models: alpha | models: alpha beta | 6: a model's name has no spaces
         protocol: openai | protocol: http | 4: models need 'protocol: openai'
