@@ -87,10 +87,11 @@ final class PassStory {
                 id.ahead() == 0
                         ? ""
                         : "; its front end had queued " + id.ahead() + " of its kind before it";
-        return (id.cause() == RejectReason.NO_SERVER
-                        ? "its front end had no slot at hand, and asked the balancer for the next free one"
-                        : WaitWords.of(id.cause()))
-                + ahead;
+        final String plain =
+                id.server() == 0
+                        ? "no healthy server had a free slot for it in time"
+                        : "its front end had no slot at hand, and asked the balancer for the next free one";
+        return (id.cause() == RejectReason.NO_SERVER ? plain : WaitWords.of(id.cause())) + ahead;
     }
 
     private static String nameOf(final int hash, final Stream<String> names) {

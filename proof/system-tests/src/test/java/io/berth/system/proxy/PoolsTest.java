@@ -182,6 +182,27 @@ class PoolsTest extends ProxyFixture {
     }
 
     @Test
+    void shouldTellARevokedKeyAtTheEndOfItsWaitAndExplainTheWait() throws Exception {
+        applyTeams();
+        apply(file + "queue: {timeout: 8s}\n");
+        post("/hold", "chat-key");
+        next();
+        final Wire revoked = post("/waits", "batch-key");
+        final Wire late = post("/waits", "chat-key");
+        awaitQueue("batch alpha 1");
+
+        apply(file.replace(digestOf("batch-key"), digestOf("new-key")));
+
+        assertStatus(401, revoked.head());
+        final String head = late.head();
+        assertStatus(429, head);
+        final String story =
+                berth("explain", head.replaceFirst("(?s).*X-Berth-Call-Id: ([^|]+).*", "$1"));
+        assertTrue(story.matches("(?s).*why refused +no healthy server had a free slot.*"), story);
+        held.release();
+    }
+
+    @Test
     void shouldLeaveNoWayPastTheKeys() throws Exception {
         applyTeams();
         berth("routes add %s GET /added %1$s".formatted(site));
@@ -317,13 +338,17 @@ class PoolsTest extends ProxyFixture {
                         .contains("is attached with 'dns: true'"));
     }
 
-    @Test
-    void shouldRefuseOneAddressUnderTwoNames() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRefuseOneAddressUnderTwoNames(final boolean followsDns) throws Exception {
         final String address = server("a");
         final Path twice =
                 write(
-                        "servers:\n- %s\n- {url: '%s', dns: false}\n"
-                                .formatted(address, address.replace("127.0.0.1", "localhost")));
+                        "servers:\n- %s\n- {url: '%s', dns: %s}\n"
+                                .formatted(
+                                        address,
+                                        address.replace("127.0.0.1", "localhost"),
+                                        followsDns));
 
         assertTrue(
                 cluster.berthByAddress()
@@ -369,6 +394,7 @@ class PoolsTest extends ProxyFixture {
         request("GET /hold", "");
         next();
         cluster.strike(Signal.KILL, cluster.frontEnd(0));
+        cluster.await("the front end's exit", () -> !cluster.frontEnd(0).isRunning());
         held.release();
         cluster.local().frontEnds().start();
         cluster.local().frontEnds().awaitReady();

@@ -145,7 +145,12 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
             record.queuedNs += System.nanoTime() - askedNs;
             record.reason = reason.name();
             identify(0);
-            call.refuse(reason, details);
+            final LambdaError revocation = pooled == null ? null : pooled.revocation();
+            if (revocation == null) {
+                call.refuse(reason, details);
+            } else {
+                call.respond(revocation.response());
+            }
         }
     }
 
