@@ -253,6 +253,11 @@ public final class PoolFile {
                                 server.get("dns").bool(true) && address.hasName()));
             }
         }
+        requireModelsOfAll(servers);
+        return servers;
+    }
+
+    private void requireModelsOfAll(final List<PoolSettings.Server> servers) {
         if (servers.stream().anyMatch(one -> !one.models().isEmpty())) {
             servers.stream()
                     .filter(one -> one.models().isEmpty())
@@ -264,7 +269,6 @@ public final class PoolFile {
                                         "this server must list its models, as the others do");
                             });
         }
-        return servers;
     }
 
     private String modelsOf(final FileSection server) {
