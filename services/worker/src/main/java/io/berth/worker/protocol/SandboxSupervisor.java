@@ -441,8 +441,13 @@ final class SandboxSupervisor {
 
     void startFailed(final long nowNs, final long sandboxId) {
         final Sandbox sandbox = table.find(sandboxId);
-        if (sandbox == null || sandbox.ready || sandbox.stopRequested) {
+        if (sandbox == null || sandbox.ready) {
             registration.counts.ignored++;
+            return;
+        }
+        if (sandbox.stopRequested) {
+            // The stop came too late to find anything, so the runtime may never report it.
+            stopped(nowNs, sandboxId);
             return;
         }
         table.remove(sandbox);

@@ -194,6 +194,17 @@ class WorkerCommandsTest {
     }
 
     @Test
+    void shouldSayStoppedIfAStartFailsWhileItsStopIsOnItsWay() {
+        final WorkerFixture worker = WorkerFixture.registered();
+        worker.commandStart(1);
+        worker.commandStop(1);
+        worker.protocol.onSandboxStartFailed(worker.nowNs, 1);
+        worker.after(1);
+        assertEquals(List.of(WorkerEventKind.STOPPED), worker.kinds());
+        assertEquals(0, worker.protocol.sandboxes());
+    }
+
+    @Test
     void shouldRefuseToStartMoreThanItsBound() {
         final WorkerFixture worker =
                 WorkerFixture.registered(
