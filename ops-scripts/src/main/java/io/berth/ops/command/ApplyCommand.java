@@ -80,6 +80,7 @@ public final class ApplyCommand extends AdminCommand implements ChangesCluster {
                                 new FunctionName(wanted.tenant(), wanted.name()),
                                 list::readAsOperator);
                 final PoolSpec before = stored.specWith(wanted.site());
+                Optional.ofNullable(before).ifPresent(file::checkAgainst);
                 final List<String> changes =
                         PoolDifference.between(before, stored.stage(file, output::tell));
                 final List<ServerStatus> attached = list.read().servers();
@@ -103,13 +104,7 @@ public final class ApplyCommand extends AdminCommand implements ChangesCluster {
     private void refuseChangeOfDns(final List<ServerStatus> attached) {
         for (final PoolSettings.Server server : wanted.balanced().servers()) {
             if (attached.stream()
-                    .anyMatch(
-                            one ->
-                                    server.address()
-                                            .equals(
-                                                    server.isName()
-                                                            ? one.address()
-                                                            : one.settings().name()))) {
+                    .anyMatch(one -> server.address().equals(urlOf(one, !server.isName())))) {
                 throw file.errorAt(
                         server.address(),
                         "%s is attached with 'dns: %s': keep that setting, or remove the server in one apply and add it in the next"
@@ -118,19 +113,18 @@ public final class ApplyCommand extends AdminCommand implements ChangesCluster {
         }
     }
 
+    private static String urlOf(final ServerStatus server, final boolean byName) {
+        return byName ? server.settings().name() : server.address();
+    }
+
     private void refuseDuplicates(final AdminSession cell, final List<ServerStatus> attached) {
         if (!file.allowsDuplicates()) {
             // Once a name is attached, the leader leaves out its addresses that others have.
+            final List<String> names = attached.stream().map(one -> urlOf(one, true)).toList();
             final List<String> urls =
                     wanted.balanced().servers().stream()
                             .map(PoolSettings.Server::address)
-                            .filter(
-                                    url ->
-                                            attached.stream()
-                                                    .noneMatch(
-                                                            one ->
-                                                                    url.equals(
-                                                                            one.settings().name())))
+                            .filter(url -> !names.contains(url))
                             .toList();
             new ServerList(cell, "", "")
                     .findDuplicate(wanted.tenant(), wanted.name(), urls)
@@ -192,27 +186,15 @@ public final class ApplyCommand extends AdminCommand implements ChangesCluster {
     private Map<String, ?> report(
             final ServerList list, final PoolSpec before, final List<String> changes) {
         changes.forEach(line -> out.println(PlainText.printable(line)));
-        if (before != null && !before.front().keys().isEmpty() && wanted.front().keys().isEmpty()) {
-            output.tell("berth: without teams, the pool asks its callers for no key");
-        }
+
         final boolean isApplied = !changes.isEmpty() && !isDryRun;
         final List<String> urls =
                 wanted.routes().keySet().stream()
                         .map(site -> hosts.urlOf(connection, wanted.tenant(), site))
                         .toList();
         final Map<String, Object> report =
-                new TreeMap<>(
-                        Map.of(
-                                "tenant",
-                                wanted.tenant(),
-                                "pool",
-                                wanted.name(),
-                                "changes",
-                                changes,
-                                "applied",
-                                isApplied,
-                                "urls",
-                                urls));
+                new TreeMap<>(Map.of("changes", changes, "applied", isApplied, "urls", urls));
+        report.putAll(Map.of("tenant", wanted.tenant(), "pool", wanted.name()));
         if (!isApplied) {
             out.println(
                     "pool "
@@ -273,14 +255,8 @@ public final class ApplyCommand extends AdminCommand implements ChangesCluster {
             final PoolSettings.Server server, final List<ServerStatus> all) {
         final List<ServerStatus> own =
                 all.stream()
-                        .filter(
-                                one ->
-                                        !one.detached()
-                                                && server.address()
-                                                        .equals(
-                                                                server.isName()
-                                                                        ? one.settings().name()
-                                                                        : one.address()))
+                        .filter(one -> !one.detached())
+                        .filter(one -> server.address().equals(urlOf(one, server.isName())))
                         .toList();
         if (own.isEmpty()) {
             return Optional.of(

@@ -34,9 +34,7 @@ final class FileSection {
     }
 
     private static String explain(final String key, final List<String> keys) {
-        if (key.contains("\u00A0")) {
-            return "this line has a no-break space (U+00A0): use a plain space";
-        }
+
         // A long one may be a team's key in the wrong place.
         return (key.length() > LONGEST_QUOTED ? "this" : "'" + key + "'")
                 + " is not a setting here: "

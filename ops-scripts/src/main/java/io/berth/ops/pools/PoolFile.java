@@ -10,6 +10,7 @@ import io.berth.document.DocumentException;
 import io.berth.document.Documents;
 import io.berth.document.Node;
 import io.berth.ops.routes.RouteSettings;
+import io.berth.routes.Authorizer;
 import io.berth.routes.HostNames;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.KeySource;
@@ -22,6 +23,7 @@ import io.berth.wire.ServerAddress;
 import io.berth.wire.ServerLimits;
 import io.berth.wire.ServerOptions;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +32,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -48,6 +52,10 @@ public final class PoolFile {
     private static final String NONE = "none";
     private static final Pattern NAME = Pattern.compile("[\\w.-]{1,64}");
 
+    /** What comes with a text from a page or an input method: fences, odd spaces, wide letters. */
+    private static final Pattern PASTED =
+            Pattern.compile("(?m)^```\\w*$|[\\u00A0\\u3000\\uFF01-\\uFF5E]");
+
     private final FileSection top;
     private final boolean isOpenAi;
 
@@ -58,7 +66,8 @@ public final class PoolFile {
 
     /** Reads and checks the whole file. */
     public PoolFile(final Path file) {
-        final Node root = Documents.parse(file, Documents.text(file), Dialect.PLAIN);
+        final String text = PASTED.matcher(Documents.text(file)).replaceAll(PoolFile::plainOf);
+        final Node root = Documents.parse(file, text, Dialect.PLAIN);
         if (!root.isMap()) {
             throw root.error("the file must have settings such as 'pool: llm' and 'servers:'");
         }
@@ -84,6 +93,24 @@ public final class PoolFile {
                         "allow-duplicate");
         isOpenAi = top.choice("protocol", "http", List.of("http", "openai")).equals("openai");
         spec = read();
+    }
+
+    private static String plainOf(final MatchResult pasted) {
+        final String text = pasted.group().length() > 1 ? "" : pasted.group();
+        return Matcher.quoteReplacement(Normalizer.normalize(text, Normalizer.Form.NFKC));
+    }
+
+    /** Throws if the file opens a pool by omission, as one that is cut off or out of date would. */
+    public void checkAgainst(final PoolSpec before) {
+        if (!top.names("teams") && !before.front().keys().isEmpty()) {
+            throw errorAt(
+                    "teams", "the pool has teams: list them, or write 'teams: {}' to open it");
+        }
+        final Stream<HttpRoute> routes = before.routes().values().stream().flatMap(List::stream);
+        if (!top.names("routes")
+                && routes.anyMatch(one -> !Authorizer.PUBLIC.equals(one.authorizer()))) {
+            throw errorAt("routes", "a route has a login: list it, or write 'routes: [$default]'");
+        }
     }
 
     public PoolSpec spec() {
@@ -138,6 +165,8 @@ public final class PoolFile {
         }
         final String by = stickyOf(sticky);
         final boolean isByPrefix = by.equals(PREFIX);
+        final Duration wait =
+                sticky.duration("wait", HOME_WAIT, Duration.ZERO, Duration.ofMinutes(1));
         final Pool front =
                 new Pool(
                         isOpenAi,
@@ -145,14 +174,7 @@ public final class PoolFile {
                         keys,
                         top.text("team-claim", Pool.TEAM_CLAIM),
                         isByPrefix,
-                        sticky.has("wait") || isOpenAi
-                                ? sticky.duration(
-                                                "wait",
-                                                HOME_WAIT,
-                                                Duration.ZERO,
-                                                Duration.ofMinutes(1))
-                                        .toMillis()
-                                : Pool.NO_WAIT);
+                        sticky.has("wait") || isOpenAi ? wait.toMillis() : Pool.NO_WAIT);
         final String site = siteOf(top, HostNames.labelOf(name));
         final List<String> hosts =
                 FileSection.at(
@@ -258,16 +280,12 @@ public final class PoolFile {
     }
 
     private void requireModelsOfAll(final List<PoolSettings.Server> servers) {
-        if (servers.stream().anyMatch(one -> !one.models().isEmpty())) {
-            servers.stream()
-                    .filter(one -> one.models().isEmpty())
-                    .findFirst()
-                    .ifPresent(
-                            one -> {
-                                throw errorAt(
-                                        one.address(),
-                                        "this server must list its models, as the others do");
-                            });
+        final boolean areListed = servers.stream().anyMatch(one -> !one.models().isEmpty());
+        for (final PoolSettings.Server server : servers) {
+            if (areListed && server.models().isEmpty()) {
+                throw errorAt(
+                        server.address(), "this server must list its models, as the others do");
+            }
         }
     }
 
@@ -276,11 +294,8 @@ public final class PoolFile {
         if (!models.isEmpty() && !isOpenAi) {
             throw server.get("models").error("models need 'protocol: openai'");
         }
-        if (models.stream()
-                .anyMatch(
-                        one ->
-                                one.equals(ServerLimits.ANY_MODEL)
-                                        || !one.matches("[^\\s\\p{Z}\\p{C}]+"))) {
+        if (models.contains(ServerLimits.ANY_MODEL)
+                || !models.stream().allMatch(one -> one.matches("[^\\s\\p{Z}\\p{C}]+"))) {
             throw server.get("models")
                     .error(
                             "a model's name has no spaces, and is not *: write several as [alpha, beta]");
@@ -354,47 +369,33 @@ public final class PoolFile {
 
     private List<PoolSettings.Team> readTeams(final Map<String, List<String>> keys) {
         final Node all = top.get("teams");
-        if (all.isScalar()) {
-            throw all.error("teams must be a map with each team's name");
-        }
-        // Otherwise a file that was cut off here would open the pool to everybody.
-        if (top.names("teams") && all.isAbsent()) {
-            throw all.error(
-                    "teams is empty: add a team, or remove this line so that the pool needs no key");
+        if (all.isScalar() || top.names("teams") && all.isAbsent()) {
+            throw all.error("teams must be a map with each team's name, or {} for none");
         }
         final List<PoolSettings.Team> teams = new ArrayList<>();
         final Map<String, String> owners = new HashMap<>();
-        all.entries()
-                .forEach(
-                        (name, value) -> {
-                            if (!NAME.matcher(name).matches()
-                                    || teams.size() == ServerLimits.TEAMS_PER_POOL) {
-                                throw value.error(
-                                        "a pool has up to %d teams, whose names have 1 to 64 letters, digits, '.', '-' or '_'"
-                                                .formatted(ServerLimits.TEAMS_PER_POOL));
-                            }
-                            if (value.isScalar()) {
-                                throw value.error(
-                                        "a team must be a map with settings such as keys and limit");
-                            }
-                            final FileSection team =
-                                    new FileSection(value, "keys", "limit", "weight", "priority");
-                            keys.put(
-                                    name,
-                                    team.items("keys").stream()
-                                            .map(key -> digestOf(key, name, owners))
-                                            .toList());
-                            teams.add(
-                                    new PoolSettings.Team(
-                                            name,
-                                            team.number("limit", 0, 1, MOST),
-                                            team.number("weight", 1, 1, ServerLimits.WEIGHT),
-                                            PoolSettings.PRIORITIES.indexOf(
-                                                    team.choice(
-                                                            "priority",
-                                                            "normal",
-                                                            PoolSettings.PRIORITIES))));
-                        });
+        for (final String name : all.entries().keySet()) {
+            final Node value = all.get(name);
+            if (!NAME.matcher(name).matches() || teams.size() == ServerLimits.TEAMS_PER_POOL) {
+                throw value.error(
+                        "a pool has up to %d teams, whose names have 1 to 64 letters, digits, '.', '-' or '_'"
+                                .formatted(ServerLimits.TEAMS_PER_POOL));
+            }
+            if (value.isScalar()) {
+                throw value.error("a team must be a map with settings such as keys and limit");
+            }
+            final FileSection team = new FileSection(value, "keys", "limit", "weight", "priority");
+            keys.put(
+                    name,
+                    team.items("keys").stream().map(key -> digestOf(key, name, owners)).toList());
+            final String priority = team.choice("priority", "normal", PoolSettings.PRIORITIES);
+            teams.add(
+                    new PoolSettings.Team(
+                            name,
+                            team.number("limit", 0, 1, MOST),
+                            team.number("weight", 1, 1, ServerLimits.WEIGHT),
+                            PoolSettings.PRIORITIES.indexOf(priority)));
+        }
         return teams;
     }
 

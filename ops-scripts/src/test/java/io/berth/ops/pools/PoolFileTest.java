@@ -40,8 +40,12 @@ class PoolFileTest {
 
     @TempDir private Path directory;
 
+    private PoolFile fileOf(final String text) throws IOException {
+        return new PoolFile(Files.writeString(directory.resolve("llm.yaml"), text));
+    }
+
     private PoolSpec read(final String text) throws IOException {
-        return new PoolFile(Files.writeString(directory.resolve("llm.yaml"), text)).spec();
+        return fileOf(text).spec();
     }
 
     @Test
@@ -78,6 +82,35 @@ class PoolFileTest {
         assertEquals(
                 Map.of("llm", List.of(new HttpRoute("ANY", "$default", "llm", PayloadFormat.HTTP))),
                 pool.routes());
+    }
+
+    @Test
+    void shouldReadAPastedFileAsTheCleanOne() throws IOException {
+        assertEquals(read(FILE), read("```yaml\n" + FILE + "```\n"));
+        assertEquals(read(FILE), read(FILE.replace(' ', '\u00A0')));
+        assertEquals(
+                read(FILE), read(FILE.replace("pool: llm", "pool\uFF1A\u3000\uFF4C\uFF4C\uFF4D")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+        teams: {chat: {}} | teams: {}
+        routes: [{route: $default, auth: iam}] | routes: [$default]
+        """)
+    void shouldOpenAPoolOnlyIfTheFileSaysSo(final String closed, final String open)
+            throws IOException {
+        final String bare = "pool: llm\nservers: []\n";
+        final PoolSpec before = read(bare + closed);
+
+        final String message =
+                assertThrows(DocumentException.class, () -> fileOf(bare).checkAgainst(before))
+                        .getMessage();
+        assertTrue(message.contains("write '" + open + "'"), message);
+        fileOf(bare + open).checkAgainst(before);
+        assertEquals(read(bare), read(bare + open));
     }
 
     @Test
@@ -133,7 +166,7 @@ class PoolFileTest {
         protocol: openai | protocol: http | 4: models need 'protocol: openai'
         timeout: 2m | timeout: 120 | 8: timeout must be a duration with its unit
         priority: high | priority: 0 | 10: priority must be one of high, normal, low
-        chat: { | # { | 9: teams is empty
+        chat: { | # { | 9: teams must be a map
         health: /health | site: llm.example.com | 7: a site is the first label
         health: /health | routes: [{route: GET /a, authorizer: }] | 7: authorizer has no value
         health: /health | routes: [{route: GET /a, jwt-audience: a}] | 7: jwt-audience and jwt-scope need jwt-issuer
