@@ -172,29 +172,50 @@ class PoolsTest extends ProxyFixture {
         awaitQueue("batch alpha 1");
 
         apply(file.replace(digestOf("batch-key"), digestOf("new-key")));
-        held.release();
 
-        assertStatus(200, running.head());
         assertStatus(401, waiting.head());
+        held.release();
+        assertStatus(200, running.head());
         assertStatus(401, post("/late", "batch-key").head());
         assertStatus(200, post("/new", "new-key").head());
         assertTrue(next().startsWith("a POST /new"));
     }
 
     @Test
-    void shouldTellARevokedKeyAtTheEndOfItsWaitAndExplainTheWait() throws Exception {
+    void shouldRefuseAWaitingRequestWhoseModelIsRemoved() throws Exception {
         applyTeams();
-        apply(file + "queue: {timeout: 8s}\n");
+        apply(file + "queue: {timeout: 1h}\n");
         post("/hold", "chat-key");
         next();
-        final Wire revoked = post("/waits", "batch-key");
-        final Wire late = post("/waits", "chat-key");
+        final Wire waiting = post("/waits", "batch-key");
         awaitQueue("batch alpha 1");
 
-        apply(file.replace(digestOf("batch-key"), digestOf("new-key")));
+        apply(file.replace("models: alpha", "models: gamma"));
 
-        assertStatus(401, revoked.head());
-        final String head = late.head();
+        assertStatus(404, waiting.head());
+        assertStatus(404, post("/unknown", "batch-key").head());
+        assertEquals("batch", logged("/unknown").path("team").asText());
+    }
+
+    @Test
+    void shouldOpenAPoolWithTeamsOnlyIfTheFileSaysSo() throws Exception {
+        applyTeams();
+        final String cutOff = file.substring(0, file.indexOf("teams:"));
+
+        cluster.berthByAddress().expect(2, "apply", write(cutOff));
+        assertStatus(401, post("/", "none").head());
+        apply(cutOff + "teams: {}\n");
+        assertStatus(200, post("/", "none").head());
+    }
+
+    @Test
+    void shouldExplainAWaitThatTimedOut() throws Exception {
+        applyTeams();
+        apply(file + "queue: {timeout: 1s}\n");
+        post("/hold", "chat-key");
+        next();
+
+        final String head = post("/waits", "chat-key").head();
         assertStatus(429, head);
         final String story =
                 berth("explain", head.replaceFirst("(?s).*X-Berth-Call-Id: ([^|]+).*", "$1"));

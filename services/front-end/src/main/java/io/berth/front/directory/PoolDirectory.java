@@ -28,12 +28,12 @@ final class PoolDirectory {
         this.storage = storage;
     }
 
-    /** Reads the documents again whose keys waiting requests depend on. */
+    /** Reads the documents again of the pools that requests wait for. */
     void refresh() {
         byTenant.forEach(
                 (tenant, snapshot) -> {
                     try {
-                        if (snapshot.pools.values().stream().anyMatch(ServedPool::hasKeysInUse)) {
+                        if (snapshot.pools.values().stream().anyMatch(ServedPool::isAwaited)) {
                             read(tenant);
                         }
                     } catch (final LambdaError | Failure unavailable) {

@@ -28,11 +28,7 @@ public final class OpenAiApi {
      * @param model null if it names none.
      * @param fields null unless its body is JSON.
      */
-    public record Asked(String model, RequestFields fields) {
-        public boolean isFollowUp() {
-            return fields != null && fields.isFollowUp();
-        }
-    }
+    public record Asked(String model, RequestFields fields) {}
 
     /**
      * Returns the response to a request for the list of models or for one of them, or else null.
@@ -86,16 +82,12 @@ public final class OpenAiApi {
         }
         return request.exchange()
                 .readWholeBody(MAX_BODY)
-                .thenApply(
-                        whole -> {
-                            final RequestFields fields =
-                                    isForm ? null : RequestFields.of(request.body());
-                            return new Asked(
-                                    isForm
-                                            ? RequestFields.modelOfForm(request.body())
-                                            : fields.model(),
-                                    fields);
-                        });
+                .thenApply(whole -> askedIn(request.body(), isForm));
+    }
+
+    private static Asked askedIn(final byte[] body, final boolean isForm) {
+        final RequestFields fields = isForm ? null : RequestFields.of(body);
+        return new Asked(isForm ? RequestFields.modelOfForm(body) : fields.model(), fields);
     }
 
     /** Returns the model that the request's server needs, or throws if the pool lacks it. */
@@ -121,7 +113,7 @@ public final class OpenAiApi {
         return request.body().length > 0 ? models.get(0) : ServerLimits.ANY_MODEL;
     }
 
-    private static LambdaError unknownModel(final String model, final List<String> models) {
+    public static LambdaError unknownModel(final String model, final List<String> models) {
         return refusal(
                 404,
                 "model_not_found",
@@ -166,13 +158,10 @@ public final class OpenAiApi {
     private static Response errorOf(
             final int status, final String code, final String parameter, final String message) {
         final ObjectNode body = Json.object();
+        final String type = status == 429 ? "rate_limit_error" : "invalid_request_error";
         body.putObject("error")
                 .put("message", message)
-                .put(
-                        "type",
-                        status >= 500
-                                ? "server_error"
-                                : status == 429 ? "rate_limit_error" : "invalid_request_error")
+                .put("type", status >= 500 ? "server_error" : type)
                 .put("param", parameter)
                 .put("code", code);
         return Response.json(status, body);

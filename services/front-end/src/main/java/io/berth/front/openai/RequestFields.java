@@ -19,14 +19,16 @@ import java.util.zip.Checksum;
  * that.
  */
 public final class RequestFields {
-    /** The most places at which a conversation's beginning can end. */
-    private static final int MAX_PREFIXES = 64;
+    /** How much of a long body's end is searched for its model before all of it is. */
+    private static final int TAIL = 4_096;
+
+    private static final String MODEL_FIELD = "\"model\":";
 
     /** A plain prompt has no messages, so its prefixes have this length, twice that, and so on. */
     private static final int FIRST_PREFIX = 512;
 
     private static final int LONGEST_MODEL = 2_048;
-    private static final byte[] BYTE_ORDER_MARK = "\uFEFF".getBytes(UTF_8);
+    private static final byte[] MARK = "\uFEFF".getBytes(UTF_8);
     private static final long ONES = 0x0101_0101_0101_0101L;
     private static final VarHandle WORDS =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -39,8 +41,8 @@ public final class RequestFields {
     private int at;
     private String model;
     private int start;
-    private final int[] ends = new int[MAX_PREFIXES];
-    private int prefixes;
+    private int firstPrefix;
+    private int promptLength;
     private boolean isFollowUp;
 
     private RequestFields(final byte[] bytes) {
@@ -66,30 +68,37 @@ public final class RequestFields {
     }
 
     /** Returns whether a server may have a part of this conversation that is its own. */
-    boolean isFollowUp() {
+    public boolean isFollowUp() {
         return isFollowUp;
     }
 
     /**
-     * Returns the number of prefixes. The first ends with the user's first message, and each
-     * further one has another message.
+     * Returns the length of the prefix that follows one of this length, or 0 if there is none. The
+     * first follows 0 and ends with the user's first message, and each further one has another
+     * message.
      */
-    int prefixes() {
-        return prefixes;
+    int nextPrefix(final int length) {
+        if (promptLength > 0) {
+            final int next = Math.max(FIRST_PREFIX, 2 * length);
+            return next < promptLength ? next : 0;
+        }
+        at = start + length;
+        if (length == 0 || !take(',')) {
+            return length == 0 ? firstPrefix : 0;
+        }
+        skipValue();
+        return at - start;
     }
 
-    /** Adds the bytes by which this prefix is longer than the previous one. */
-    void addPrefix(final int prefix, final Checksum sum) {
-        final int from = prefix == 0 ? start : ends[prefix - 1];
-        sum.update(bytes, from, ends[prefix] - from);
+    /** Adds the bytes by which a prefix is longer than another, as far as the body has them. */
+    Checksum add(final Checksum sum, final int shorter, final int longer) {
+        sum.update(bytes, start + shorter, Math.min(longer, bytes.length - start) - shorter);
+        return sum;
     }
 
     private void scan() {
         // Some editors save a file with a byte order mark.
-        at =
-                Arrays.mismatch(bytes, BYTE_ORDER_MARK) == BYTE_ORDER_MARK.length
-                        ? BYTE_ORDER_MARK.length
-                        : 0;
+        at = Arrays.mismatch(bytes, MARK) == MARK.length ? MARK.length : 0;
         for (boolean hasMore = take('{'); hasMore && peek() == '"'; hasMore = take(',')) {
             final String name = readString();
             if (!take(':')) {
@@ -110,17 +119,42 @@ public final class RequestFields {
 
     private void scanMessages() {
         start = at;
-        prefixes = 0;
+        firstPrefix = 0;
+        promptLength = 0;
         do {
-            final boolean needsRole = prefixes == 0 || !isFollowUp;
-            final String role = needsRole && take('{') ? readRole() : null;
+            final String role = take('{') ? readRole() : null;
             skipValue();
             isFollowUp |= "assistant".equals(role);
-            if (prefixes < MAX_PREFIXES && (prefixes > 0 || "user".equals(role))) {
-                ends[prefixes++] = at;
-            }
-        } while (take(','));
+            firstPrefix = firstPrefix == 0 && "user".equals(role) ? at - start : firstPrefix;
+        } while ((firstPrefix == 0 || !isFollowUp) && take(','));
+        if (bytes.length - at > TAIL) {
+            scanTail();
+        }
+        skipItems();
         take(']');
+    }
+
+    /**
+     * Clients write the model before the messages or soon after them, so the rest can be skipped.
+     */
+    private void scanTail() {
+        final int from = at;
+        final int tail = bytes.length - TAIL;
+        final int found = new String(bytes, tail, TAIL, ISO_8859_1).lastIndexOf(MODEL_FIELD);
+        if (found >= 0 && bytes[tail + found - 1] != '\\') {
+            at = tail + found + MODEL_FIELD.length();
+            final String last = peek() == '"' ? readString() : null;
+            skipItems();
+            // The field is the request's own if its object ends the body.
+            model = take('}') && peek() < 0 ? last : model;
+        }
+        at = model == null ? from : bytes.length;
+    }
+
+    private void skipItems() {
+        do {
+            skipValue();
+        } while (take(','));
     }
 
     private String readRole() {
@@ -138,11 +172,8 @@ public final class RequestFields {
     private void scanPrompt() {
         start = at;
         skipValue();
-        prefixes = 0;
-        for (long length = FIRST_PREFIX; length < at - start; length *= 2) {
-            ends[prefixes++] = start + (int) length;
-        }
-        isFollowUp = prefixes > 0;
+        promptLength = at - start;
+        isFollowUp = promptLength > FIRST_PREFIX;
     }
 
     /** Moves to the comma or the closing bracket that follows a value. */
@@ -183,10 +214,8 @@ public final class RequestFields {
         int index = from;
         for (; index <= bytes.length - Long.BYTES; index += Long.BYTES) {
             final long word = (long) WORDS.get(bytes, index) ^ ONES * '"';
-            final long found =
-                    (word - ONES)
-                            & ~word
-                            & ONES << 7; // The lowest bit set is in the first zero byte.
+            // The lowest bit set is in the first zero byte.
+            final long found = (word - ONES) & ~word & ONES << 7;
             if (found != 0) {
                 return index + Long.numberOfTrailingZeros(found) / Byte.SIZE;
             }

@@ -43,33 +43,28 @@ public final class TokenCounter {
     /** Returns the tokens, or null if the response has reported none. */
     public PassRecord.Tokens count() {
         final String text = new String(kept, 0, length, ISO_8859_1);
-        final long prompt =
-                Math.max(last(text, "\"prompt_tokens\":"), last(text, "\"input_tokens\":"));
+        final long prompt = last(text, "prompt_tokens", "input_tokens");
         // Unless a stream is asked for its usage, llama.cpp reports only its timings.
-        final long cached =
-                Math.max(0, Math.max(last(text, "\"cached_tokens\":"), last(text, "\"cache_n\":")));
+        final long cached = Math.max(0, last(text, "cached_tokens", "cache_n"));
         if (prompt >= 0) {
-            return new PassRecord.Tokens(
-                    prompt,
-                    cached,
-                    Math.max(
-                            0,
-                            Math.max(
-                                    last(text, "\"completion_tokens\":"),
-                                    last(text, "\"output_tokens\":"))));
+            final long completion = last(text, "completion_tokens", "output_tokens");
+            return new PassRecord.Tokens(prompt, cached, Math.max(0, completion));
         }
-        final long computed = last(text, "\"prompt_n\":");
-        return computed < 0
-                ? null
-                : new PassRecord.Tokens(
-                        computed + cached, cached, Math.max(0, last(text, "\"predicted_n\":")));
+        final long computed = last(text, "prompt_n");
+        final long predicted = Math.max(0, last(text, "predicted_n"));
+        return computed < 0 ? null : new PassRecord.Tokens(computed + cached, cached, predicted);
+    }
+
+    private static long last(final String text, final String field, final String synonym) {
+        return Math.max(last(text, field), last(text, synonym));
     }
 
     /**
      * Returns the field's last value, or -1. A model's text cannot imitate a name, as its quotes
      * are escaped.
      */
-    private static long last(final String text, final String name) {
+    private static long last(final String text, final String field) {
+        final String name = '"' + field + "\":";
         long value = -1;
         for (int at = text.indexOf(name); at >= 0; at = text.indexOf(name, at + 1)) {
             final int from =

@@ -14,14 +14,9 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/**
- * One request for a pool: whose it is, what it needs, and what it has used. Runs on its event loop.
- */
+/** One request for a pool: whose it is, what it needs, and what it used. Runs on its loop. */
 public final class PoolRequest {
-    /**
-     * A first turn waits only as long as its home needs to get an idle slot back from a health
-     * check or a front end.
-     */
+    /** A first turn waits only for an idle slot to return from a health check or a front end. */
     private static final long FIRST_WAIT_MS = 50;
 
     private final ServedPool pool;
@@ -39,6 +34,7 @@ public final class PoolRequest {
     /** Null unless the responses report tokens. */
     private TokenCounter tokens;
 
+    private Runnable watcher;
     private boolean isEnded;
 
     /**
@@ -56,8 +52,10 @@ public final class PoolRequest {
         this.request = request;
         this.meter = meter;
         key = pool.admit(request, claim);
-        lane = new PoolLane(function, key == null ? "" : key.team, "");
-        record.team = key == null ? null : key.team;
+        lane = new PoolLane(function, key == null ? "" : key.team(), "");
+        record.team = key == null ? null : key.team();
+        record.requestBytes = request.body().length;
+        request.passed(record);
     }
 
     /**
@@ -76,16 +74,14 @@ public final class PoolRequest {
                 .thenApply(
                         asked -> {
                             record.model = asked.model();
-                            lane =
-                                    new PoolLane(
-                                            lane.function(),
-                                            lane.team(),
-                                            OpenAiApi.modelFor(request, asked, settings.models()));
+                            final String model =
+                                    OpenAiApi.modelFor(request, asked, settings.models());
+                            lane = new PoolLane(lane.function(), lane.team(), model);
                             if (settings.isStickyByPrefix()
                                     && !hasStickyKey
                                     && asked.fields() != null) {
                                 conversation = pool.conversations.begin(asked.fields());
-                                waitsForHome = asked.isFollowUp();
+                                waitsForHome = asked.fields().isFollowUp();
                             }
                             // The tokens could not be read from a compressed response.
                             request.headers().remove(HttpHeaderNames.ACCEPT_ENCODING);
@@ -120,9 +116,9 @@ public final class PoolRequest {
         return key == null && pool.settings.models().size() < 2;
     }
 
-    /** Returns the error if its key has been revoked while it waited, or else null. */
+    /** Returns the error if the pool has lost its key or its model meanwhile, or else null. */
     public LambdaError revocation() {
-        return key != null && key.isRevoked ? ServedPool.unknownKey() : null;
+        return pool.recheck(key, lane.model());
     }
 
     public Response inOwnProtocol(final Response error) {
@@ -137,16 +133,24 @@ public final class PoolRequest {
         tokens.add(part);
     }
 
-    /** Notes that the request asks for a slot, so that {@link #end} will follow. */
-    public void begin() {
-        pool.open.incrementAndGet();
+    /**
+     * Runs this on any thread whenever the pool changes, instead of the former. Null stops that.
+     */
+    public void watch(final Runnable onChange) {
+        if (watcher != null) {
+            pool.watchers.remove(watcher);
+        }
+        watcher = onChange;
+        if (watcher != null) {
+            pool.watchers.add(watcher);
+        }
     }
 
     /** Counts the request, unless that is done. */
     public void end() {
         if (!isEnded) {
             isEnded = true;
-            pool.open.decrementAndGet();
+            watch(null);
             pool.conversations.end(conversation);
             record.tokens = tokens == null ? null : tokens.count();
             meter.count(lane, record);

@@ -11,9 +11,12 @@ import io.berth.routes.Pool;
 import io.berth.storage.Sha256;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** One version of a pool's settings, prepared for serving. Thread-safe. */
 public final class ServedPool {
@@ -22,47 +25,42 @@ public final class ServedPool {
     final Pool settings;
     final Conversations conversations;
 
-    /** The open requests of all versions. */
-    final AtomicInteger open;
+    /** What each waiting request of any version does when the pool changes. */
+    final Set<Runnable> watchers;
 
-    /** By digest. A key is the same object in all versions that have it. */
-    private final Map<String, Key> keys = new HashMap<>();
+    private final AtomicReference<ServedPool> newest;
 
-    /** A team's key, or an authorizer's word for a team. */
-    static final class Key {
-        final String team;
-        volatile boolean isRevoked;
+    /** The team of each key, by its digest. */
+    private final Map<String, String> teams = new HashMap<>();
 
-        Key(final String team) {
-            this.team = team;
-        }
-    }
+    /** A team, and the digest of its key. That is null if an authorizer has named the team. */
+    record Key(String team, String digest) {}
 
-    /** Revokes the keys that only the former version has. That is null for a new pool. */
+    /** Replaces the former version, which is null for a new pool. */
     public ServedPool(final Pool settings, final ServedPool former) {
         this.settings = settings;
-        open = former == null ? new AtomicInteger() : former.open;
+        watchers = former == null ? ConcurrentHashMap.newKeySet() : former.watchers;
         conversations = former == null ? new Conversations() : former.conversations;
-        settings.keys()
-                .forEach(
-                        (team, digests) -> {
-                            for (final String digest : digests) {
-                                final Key known = former == null ? null : former.keys.get(digest);
-                                keys.put(
-                                        digest,
-                                        known != null && known.team.equals(team)
-                                                ? known
-                                                : new Key(team));
-                            }
-                        });
-        if (former != null) {
-            former.keys.forEach((digest, key) -> key.isRevoked = keys.get(digest) != key);
-        }
+        newest = former == null ? new AtomicReference<>() : former.newest;
+        settings.keys().forEach((team, digests) -> digests.forEach(one -> teams.put(one, team)));
+        newest.set(this);
+        watchers.forEach(Runnable::run);
     }
 
-    /** Returns whether a request may be waiting whose key could be revoked. */
-    public boolean hasKeysInUse() {
-        return !keys.isEmpty() && open.get() > 0;
+    public boolean isAwaited() {
+        return !watchers.isEmpty();
+    }
+
+    /** Returns the error if a newer version has dropped the key or the model, or else null. */
+    LambdaError recheck(final Key key, final String model) {
+        final ServedPool now = newest.get();
+        if (key != null && key.digest != null && !key.team.equals(now.teams.get(key.digest))) {
+            return unknownKey();
+        }
+        final List<String> models = now.settings.models();
+        return settings.models().contains(model) && !models.isEmpty() && !models.contains(model)
+                ? OpenAiApi.unknownModel(model, models)
+                : null;
     }
 
     public Pool settings() {
@@ -94,7 +92,7 @@ public final class ServedPool {
                                 + settings.teamClaim()
                                 + "' of the authorizer's result names no team of this pool");
             }
-            return new Key(claim);
+            return new Key(claim, null);
         }
         if (!header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
             throw refusal(
@@ -102,8 +100,8 @@ public final class ServedPool {
                     "The request needs a team's key in the header 'Authorization: Bearer KEY'");
         }
         final String secret = header.substring(BEARER.length()).strip();
-        final Key key = keys.get(Sha256.of(secret.getBytes(ISO_8859_1)));
-        if (key == null) {
+        final String digest = Sha256.of(secret.getBytes(ISO_8859_1));
+        if (!teams.containsKey(digest)) {
             throw unknownKey();
         }
         // Some clients also send the key as api-key or x-api-key.
@@ -113,14 +111,14 @@ public final class ServedPool {
                                 one.getValue().equals(secret)
                                         && one.getKey().toLowerCase(Locale.ROOT).endsWith("key"))
                 .forEach(one -> request.headers().remove(one.getKey()));
-        return key;
+        return new Key(teams.get(digest), digest);
     }
 
-    static LambdaError unknownKey() {
+    private static LambdaError unknownKey() {
         return refusal(401, "The key belongs to no team of this pool, or has been revoked");
     }
 
-    static LambdaError refusal(final int status, final String message) {
+    private static LambdaError refusal(final int status, final String message) {
         final Response response = Response.json(status, Map.of("message", message));
         return new LambdaError(status, "PoolError", message)
                 .sentAs(

@@ -122,6 +122,15 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
         final LentServer server = proxy.borrowing.take(call.lane(), this, nowNs);
         if (server != null) {
             begin(server, nowNs);
+        } else if (pooled != null) {
+            pooled.watch(() -> state.loop.execute(this::withdrawIfRevoked));
+            withdrawIfRevoked();
+        }
+    }
+
+    private void withdrawIfRevoked() {
+        if (pooled.revocation() != null && proxy.borrowing.withdraw(this, System.nanoTime())) {
+            refuse(EndReason.CANCELLED, new Rejection());
         }
     }
 
@@ -143,9 +152,9 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
     private void refuse(final EndReason reason, final Rejection details) {
         if (response.decide()) {
             record.queuedNs += System.nanoTime() - askedNs;
-            record.reason = reason.name();
             identify(0);
             final LambdaError revocation = pooled == null ? null : pooled.revocation();
+            record.reason = revocation == null ? reason.name() : ProxyErrors.REVOKED;
             if (revocation == null) {
                 call.refuse(reason, details);
             } else {
@@ -175,7 +184,7 @@ final class ProxiedRequest extends SlotRequest implements Passage, ServerConnect
         } else if (revocation != null) {
             release(ServerReport.NONE, nowNs);
             response.decide();
-            record.reason = "its key was revoked while it waited";
+            record.reason = ProxyErrors.REVOKED;
             call.respond(revocation.response());
         } else if (!proxy.mayDial(pool.pool)) {
             release(ServerReport.NONE, nowNs);

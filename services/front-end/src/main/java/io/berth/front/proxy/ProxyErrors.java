@@ -16,6 +16,7 @@ public final class ProxyErrors {
     public static final int GATEWAY_TIMEOUT = 504;
 
     static final String LEFT = "the caller has left";
+    static final String REVOKED = "its key or its model was removed while it waited";
     static final String LEASE = "the front end has had no contact with the cluster for too long";
 
     static final String NO_RESPONSE = "the server did not respond in time";

@@ -160,9 +160,7 @@ public final class HttpCalls {
         final CallTrace trace = tracer.begin(request, function, CallTrace.Trigger.URL);
         final ServerCall call =
                 new ServerCall(this, request, function, pooled, key, context, trace);
-        if (pooled != null) {
-            pooled.begin();
-        }
+
         if (proxy == null) {
             request.exchange().loop().execute(call::passToWorker);
         } else {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.berth.front.http.PassRecord;
 import io.netty.buffer.Unpooled;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -58,6 +59,42 @@ class OpenAiTest {
         """)
     void shouldFindOnlyTheRequestsOwnModel(final String body, final String model) {
         assertEquals(model, RequestFields.of(json(body)).model());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '^',
+            textBlock =
+                    """
+        {'messages':[TURNS],'model':'last','stream':true} | last
+        {'model':'first','messages':[TURNS]} | first
+        {'model':'first','messages':[TURNS],'model':'last'} | last
+        {'model':'first','messages':[TURNS,{'model':'inner'}]} | first
+        {'model':'first','messages':[TURNS],'a\\'model':'name','user':'model'} | first
+        {'messages':[TURNS],'model':'outer','metadata':{'model':'inner'}} | outer
+        {'messages':[TURNS],'model':'early','tools':[TURNS]} | early
+        {'messages':[TURNS], 'model' : 'spaced'} | spaced
+        {'messages':[TURNS],'metadata':{'model':'inner'}} |
+        """)
+    void shouldFindTheModelOfALongConversation(final String body, final String model) {
+        final String turn = "{'role':'user'},{'role':'assistant','content':'\\'model\\':'}";
+        final String turns = String.join(",", Collections.nCopies(500, turn));
+
+        assertEquals(model, RequestFields.of(json(body.replace("TURNS", turns))).model());
+    }
+
+    @Test
+    void shouldKeepAKeyWhetherOrNotItsSharedMessagesAreSkipped() {
+        for (int i = 0; i < 10; i++) {
+            conversations.begin(chat("Example", "Answer", "Question " + i));
+        }
+        final long key = keyOf(chat("Example", "Answer", "Mine"));
+        for (int i = 0; i < 10; i++) {
+            conversations.begin(chat("Example", "Answer", "A question that is sampled many times"));
+        }
+
+        assertEquals(key, keyOf(chat("Example", "Answer", "Mine", "Reply", "More")));
     }
 
     @Test
