@@ -11,7 +11,9 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.logbuffer.FragmentHandler;
 import io.berth.transport.AeronMember;
 import java.lang.invoke.MethodHandle;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.LangUtil;
@@ -24,7 +26,11 @@ import org.agrona.LangUtil;
  * as it hears its leader canvass, instead of waiting for the log's stream to close. {@link
  * Candidacy} decides who wins.
  *
- * <p>{@link #request} is thread-safe. The other methods run on the consensus thread.
+ * <p>If the leader's process has ended, a follower starts an election that does not wait for its
+ * vote, as after the end of the log's stream.
+ *
+ * <p>{@link #request} and {@link #onExit} are thread-safe. The other methods run on the consensus
+ * thread.
  */
 public final class StepDown {
     /** The successor of a leader that must step down even if no follower is up to date. */
@@ -43,6 +49,7 @@ public final class StepDown {
     private static final long NEVER = Long.MAX_VALUE;
 
     private final AtomicReference<Request> request = new AtomicReference<>();
+    private final Queue<Integer> exited = new ConcurrentLinkedQueue<>();
     private volatile Internals internals;
     private long pausedNs = NEVER;
     private long quickUntilNs = NEVER;
@@ -91,6 +98,11 @@ public final class StepDown {
         return asked.result;
     }
 
+    /** Reports that a member's process has ended. */
+    public void onExit(final int member) {
+        exited.add(member);
+    }
+
     /** Returns whether the leader must leave new requests in their streams. */
     public boolean pausesIngress() {
         return pausedNs != NEVER;
@@ -118,12 +130,16 @@ public final class StepDown {
         final Internals aeron = internals;
 
         if (heardNs == NEVER
-                && has(aeron.context, Cluster.Role.FOLLOWER)
-                && ((ClusterMember) AeronMember.LEADER_MEMBER.read(aeron.agent)).id() == sender
+                && follows(aeron, sender)
                 && logTerm == aeron.context.leadershipTermIdCounter().get()) {
             heardNs = aeron.context.clusterClock().timeNanos();
             leadersPosition = logPosition;
         }
+    }
+
+    private static boolean follows(final Internals aeron, final int leader) {
+        return has(aeron.context, Cluster.Role.FOLLOWER)
+                && ((ClusterMember) AeronMember.LEADER_MEMBER.read(aeron.agent)).id() == leader;
     }
 
     /** Called at the end of each duty cycle, where an election can safely begin. */
@@ -135,6 +151,11 @@ public final class StepDown {
         if (nowNs >= quickUntilNs) {
             quickUntilNs = NEVER;
             aeron.context.electionStatusIntervalNs(aeron.statusIntervalNs);
+        }
+        // A report is used once, because the member may be back and lead later.
+        final Integer gone = exited.poll();
+        if (gone != null && follows(aeron, gone) && isActive(aeron.context)) {
+            enterElection(aeron, nowNs, true, "the leader's process has ended");
         }
         if (heardNs != NEVER) {
             follow(aeron, nowNs);
@@ -151,7 +172,7 @@ public final class StepDown {
         } else if (aeron.context.commitPositionCounter().get() >= leadersPosition
                 || nowNs - heardNs >= OTHERS_NS) {
             heardNs = NEVER;
-            enterElection(aeron, nowNs, "the leader has stepped down");
+            enterElection(aeron, nowNs, false, "the leader has stepped down");
         }
     }
 
@@ -180,7 +201,7 @@ public final class StepDown {
         if (isReady || isLate && asked.successor == ANY_MEMBER) {
             // The control service must report the election from the moment of the response.
             try {
-                enterElection(aeron, nowNs, "the leader steps down");
+                enterElection(aeron, nowNs, false, "the leader steps down");
             } finally {
                 finish(asked, Result.STEPPED_DOWN);
             }
@@ -195,11 +216,15 @@ public final class StepDown {
         asked.result.complete(result);
     }
 
-    private void enterElection(final Internals aeron, final long nowNs, final String reason) {
+    private void enterElection(
+            final Internals aeron,
+            final long nowNs,
+            final boolean isLeaderGone,
+            final String reason) {
         quickUntilNs = nowNs + QUICK_FOR_NS;
         aeron.context.electionStatusIntervalNs(Math.min(QUICK_STATUS_NS, aeron.statusIntervalNs));
         try {
-            aeron.enterElection.invoke(false, reason);
+            aeron.enterElection.invoke(isLeaderGone, reason);
         } catch (final Throwable failure) {
             LangUtil.rethrowUnchecked(failure);
         }

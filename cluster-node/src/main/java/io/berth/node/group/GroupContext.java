@@ -178,6 +178,14 @@ public class GroupContext extends MemberContext {
         return stepDown;
     }
 
+    /** Reports that another member's process has ended. Thread-safe. */
+    void onExit(final int member) {
+        stepDown.onExit(member);
+        if (waits != null) {
+            waits.node().wake();
+        }
+    }
+
     public NodeIntegrity integrity() {
         return integrity;
     }

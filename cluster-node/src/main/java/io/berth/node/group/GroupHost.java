@@ -1,11 +1,14 @@
 package io.berth.node.group;
 
 import io.berth.node.aeron.ElectionWatchdog;
+import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeProfile;
 import io.berth.node.storage.BackupKeeper;
 import io.berth.node.storage.CodeKeeper;
 import io.berth.node.storage.StorageKeeper;
 import io.berth.transport.DriverDirectory;
+import java.util.ArrayList;
+import java.util.List;
 import org.agrona.CloseHelper;
 
 /** Runs one member of a Raft group: media driver, archive, consensus module and service. */
@@ -19,6 +22,7 @@ public final class GroupHost implements AutoCloseable {
     private LeaderHandover handover;
     private BackupKeeper backupKeeper;
 
+    private List<ExitWatch> watches = List.of();
     private AutoCloseable keepers;
 
     private GroupHost(
@@ -50,6 +54,7 @@ public final class GroupHost implements AutoCloseable {
             throw failure;
         }
 
+        node.watches = watchOthers(context);
         node.watchdog = ElectionWatchdog.startFor(context);
         node.storageKeeper = StorageKeeper.startFor(context);
         node.handover = LeaderHandover.startFor(context);
@@ -60,6 +65,22 @@ public final class GroupHost implements AutoCloseable {
         return node;
     }
 
+    private static List<ExitWatch> watchOthers(final GroupContext context) {
+        final NodeConfiguration configuration = context.configuration();
+        final List<ExitWatch> watches = new ArrayList<>();
+        for (int i = 0; i < configuration.members().size(); i++) {
+            final int place = i;
+            final int id = configuration.members().get(place).id();
+            if (id != configuration.nodeId()) {
+                watches.add(
+                        new ExitWatch(
+                                () -> configuration.members().get(place).ingress(),
+                                () -> context.onExit(id)));
+            }
+        }
+        return watches;
+    }
+
     public GroupContext context() {
         return ctx;
     }
@@ -67,6 +88,7 @@ public final class GroupHost implements AutoCloseable {
     /** Stops the node. If it was the leader, another node takes over within half a second. */
     @Override
     public void close() {
+        CloseHelper.quietCloseAll(watches);
         CloseHelper.quietCloseAll(
                 handover, watchdog, storageKeeper, backupKeeper, keepers, ctx.integrity());
         runtime.close();

@@ -2,6 +2,8 @@ package io.berth.system;
 
 import static io.berth.system.TestCluster.threeNodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.AeronCounters;
 import io.berth.ops.local.LocalCluster;
@@ -9,6 +11,7 @@ import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.NodeView;
 import io.berth.ops.local.Signal;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +35,12 @@ class PatientProfileTest {
 
             harness.strike(Signal.KILL, process);
             harness.awaitLeaderAfter(leader.term());
+            String logs = "";
+            for (final LocalProcess node : cluster.nodes()) {
+                logs += Files.readString(node.logFile());
+            }
+            assertTrue(logs.contains("the leader's process has ended"), logs);
+            assertFalse(logs.contains("leader heartbeat timeout"), logs);
         }
     }
 
