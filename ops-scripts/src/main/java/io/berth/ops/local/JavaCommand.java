@@ -108,7 +108,9 @@ final class JavaCommand {
      * quoted because colons and commas are separators in -Xlog.
      */
     static String gcLogOption(final Path file) {
-        return "-Xlog:gc,gc+heap+coops=debug:file=\"" + file + "\":uptime,level,tags:filecount=0";
+        return "-Xlog:gc,gc+heap+coops=debug:file=\""
+                + file
+                + "\":uptime,timenanos,level,tags:filecount=0";
     }
 
     private static String classPath(final Path home) {

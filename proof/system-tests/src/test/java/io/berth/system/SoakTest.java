@@ -58,7 +58,7 @@ class SoakTest {
         final String options =
                 "soak --start --workers 1 --rate 80 --duration 8s --warm-up 2s --ramp 20:3s --bursts 2:1s:4s"
                         + " --functions 40 --zipf 1 --seed 7 --tenants 3 --cold-ratio 0.1 --payload-bytes 3000"
-                        + " --start-up 5ms --min-completed 90";
+                        + " --start-up 5ms --slow 4ms --min-completed 90";
         final String files =
                 " --history %s --hlog %s --hgrm %s --plot %s --json %s"
                         .formatted(
@@ -75,6 +75,7 @@ class SoakTest {
         assertEquals(150 + 400 + 160, report.get("invocations").asInt(), report::toString);
         assertEquals(0, report.get("damagedResults").asInt(), report::toString);
         assertTrue(report.get("coldPercent").asDouble() >= 8, report::toString);
+        assertTrue(report.at("/slowCalls/causes/COLD_START/calls").asInt() > 0, report::toString);
         assertEquals(1, report.get("minutes").size(), report::toString);
         assertTrue(report.get("digestsEqual").asBoolean(), report::toString);
         assertEquals(750, report.at("/history/calls").asInt(), report::toString);

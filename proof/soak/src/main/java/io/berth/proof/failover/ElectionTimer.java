@@ -5,6 +5,7 @@ import io.berth.concurrent.BackgroundThread;
 import io.berth.ops.local.LocalCluster;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.agrona.collections.LongLongConsumer;
 
 /**
  * Times elections by polling all nodes' counters on its own thread, every 2 ms after a fault and
@@ -19,6 +20,17 @@ public final class ElectionTimer implements Runnable, AutoCloseable {
     private final BackgroundThread thread =
             new BackgroundThread("berth-election-timer", JOIN_MS, this::run);
 
+    // Owned by the thread.
+    private final long[] snapshots;
+
+    /** When each node was last seen not to take a snapshot. */
+    private final long[] activeNs;
+
+    private long commitPosition;
+    private long committedNs;
+    private LongLongConsumer onElection = (fromNs, toNs) -> {};
+    private LongLongConsumer onSnapshot = (fromNs, toNs) -> {};
+
     // Guarded by this.
     private long highestTerm = -1;
     private long terms;
@@ -31,6 +43,16 @@ public final class ElectionTimer implements Runnable, AutoCloseable {
 
     public ElectionTimer(final LocalCluster cluster) {
         probes = cluster.nodes().stream().map(NodeProbe::new).toList();
+        snapshots = new long[probes.size()];
+        activeNs = new long[probes.size()];
+    }
+
+    /** Reports the beginning and the end of each of these pauses. Call it before {@link #start}. */
+    public ElectionTimer reportTo(
+            final LongLongConsumer elections, final LongLongConsumer snapshots) {
+        onElection = elections;
+        onSnapshot = snapshots;
+        return this;
     }
 
     public ElectionTimer start() {
@@ -82,8 +104,22 @@ public final class ElectionTimer implements Runnable, AutoCloseable {
         for (int node = 0; node < probes.size(); node++) {
             final NodeProbe probe = probes.get(node);
             probe.look();
-            see(node, probe, System.nanoTime());
+            final long nowNs = System.nanoTime();
+            see(node, probe, nowNs);
+            seeProgress(node, probe, nowNs);
         }
+    }
+
+    private void seeProgress(final int node, final NodeProbe probe, final long nowNs) {
+        if (probe.isLeader() && probe.commitPosition() > commitPosition) {
+            commitPosition = probe.commitPosition();
+            committedNs = nowNs;
+        }
+        if (probe.snapshots() > Math.max(0, snapshots[node]) && activeNs[node] != 0) {
+            onSnapshot.accept(activeNs[node], nowNs);
+        }
+        snapshots[node] = probe.snapshots();
+        activeNs[node] = probe.isTakingSnapshot() ? activeNs[node] : nowNs;
     }
 
     private synchronized void see(final int node, final NodeProbe probe, final long nowNs) {
@@ -100,7 +136,10 @@ public final class ElectionTimer implements Runnable, AutoCloseable {
             }
         }
         if (probe.isLeader() && probe.term() > highestTerm) {
-            terms += highestTerm < 0 ? 0 : 1;
+            if (highestTerm >= 0) {
+                terms++;
+                onElection.accept(committedNs, nowNs);
+            }
             highestTerm = probe.term();
             if (isStrikeUnderWay() && highestTerm > strikeTerm) {
                 elected =

@@ -2,6 +2,7 @@ package io.berth.proof.failover;
 
 import io.aeron.AeronCounters;
 import io.aeron.CncFileDescriptor;
+import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.berth.ops.local.CounterFile;
@@ -24,7 +25,10 @@ public final class NodeProbe implements AutoCloseable {
     private static final int[] TYPES = {
         AeronCounters.CLUSTER_NODE_ROLE_TYPE_ID,
         AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID,
-        AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID
+        AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID,
+        AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID,
+        AeronCounters.CLUSTER_CONSENSUS_MODULE_STATE_TYPE_ID,
+        AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID
     };
 
     private final LocalProcess process;
@@ -64,6 +68,18 @@ public final class NodeProbe implements AutoCloseable {
     /** Returns the leadership term, or {@link #ABSENT}. */
     public long term() {
         return values[2];
+    }
+
+    long commitPosition() {
+        return values[3];
+    }
+
+    boolean isTakingSnapshot() {
+        return values[4] == ConsensusModule.State.SNAPSHOT.code();
+    }
+
+    long snapshots() {
+        return values[5];
     }
 
     /** Returns whether the node is the leader and has completed its election. */

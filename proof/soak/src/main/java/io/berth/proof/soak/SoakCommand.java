@@ -67,6 +67,12 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
     private List<String> thresholds = new ArrayList<>();
 
     @Option(
+            names = "--slow",
+            paramLabel = "DURATION",
+            description = "Name the causes of the calls that take longer (default: the p99).")
+    private Duration slow;
+
+    @Option(
             names = "--runtime",
             paramLabel = "node|python",
             description = {
@@ -188,6 +194,7 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
                             s.startUp = startUp;
                             s.keepAlive = keepAlive;
                             s.deadline = deadline;
+                            s.slow = slow;
                             s.payloadBytes = load.payloadBytes;
                             s.seed = load.seed;
                             s.history = history;

@@ -19,12 +19,15 @@ final class SoakMeter implements Consumer<LoadCall> {
     private final LoadTally measured = new LoadTally();
     private final IntervalMeter intervals;
     private volatile EndReason refusal;
+    private final SoakTail tail;
+    private long decidedNs;
     private boolean isFirst = true;
     private volatile long firstTerm = -1;
     private volatile long lastTerm = -1;
 
     /** {@code term} supplies a number that rises with each leadership term. */
-    SoakMeter(final SoakSettings settings, final LongSupplier term) {
+    SoakMeter(final SoakSettings settings, final LongSupplier term, final SoakTail tail) {
+        this.tail = tail;
         this.settings = settings;
         warmUpCalls = settings.warmUpCalls();
         intervals = new IntervalMeter(settings.interval().toNanos(), settings.length().toNanos());
@@ -33,7 +36,16 @@ final class SoakMeter implements Consumer<LoadCall> {
 
     @Override
     public void accept(final LoadCall call) {
+        final long former = lastTerm;
         lastTerm = term.getAsLong();
+        // Of a remote cluster, only its client shows an election.
+        if (lastTerm > former && decidedNs != 0) {
+            tail.pauses.add(TailCause.ELECTION, decidedNs, call.endNs());
+        }
+        decidedNs =
+                call.route() == LoadCall.Route.LOGGED
+                        ? call.endNs()
+                        : call.route() == LoadCall.Route.BOOKED ? 0 : decidedNs;
         firstTerm = firstTerm < 0 ? lastTerm : firstTerm;
         if (isFirst && HOPELESS.contains(call.reason())) {
             refusal = call.reason();
@@ -41,6 +53,7 @@ final class SoakMeter implements Consumer<LoadCall> {
         isFirst = false;
         if (call.index() >= warmUpCalls) {
             measured.accept(call);
+            tail.add(call);
             intervals.record(
                     call,
                     settings.schedule().arrivalNs(call.index())

@@ -34,7 +34,8 @@ public record SoakResult(
         List<LoadInterval> minutes,
         long startNs,
         ResourceWatch watch,
-        SoakMaintenance.End end) {
+        SoakMaintenance.End end,
+        SoakTail tail) {
     private static final String NODES = "node-";
     private static final double HUNDRED = 100.0;
     private static final double MB = 1 << 20;
@@ -141,6 +142,7 @@ public record SoakResult(
         map.put("coldPercentWanted", HUNDRED * settings.schedule().mix().coldRatio());
         map.put("damagedResults", damagedResults);
         map.putAll(tally.latencies());
+        map.put("slowCalls", tail.toMap(tally.total()));
         map.put(
                 "thresholds",
                 settings.thresholds().stream().map(threshold -> threshold.toMap(tally)).toList());
@@ -181,6 +183,7 @@ public record SoakResult(
             out.println(
                     "over HTTP, PLACEMENT is the time to the first byte of the body, and booked calls look like logged ones");
         }
+        tail.print(tally.total(), out);
         settings.thresholds().forEach(threshold -> out.println(threshold.toText(tally)));
         printRest(out);
         if (end.soundness().history() != null) {

@@ -22,6 +22,7 @@ import java.util.function.Consumer;
  * @param intervalLog the file for each interval's latencies, or null for no file.
  * @param script the function to call over HTTP, or null for synthetic functions and the client.
  * @param own the deployed function to call, or null if the test creates its functions.
+ * @param slow the latency above which a call is explained, or null for the p99.
  */
 public record SoakSettings(
         SoakSchedule schedule,
@@ -39,7 +40,8 @@ public record SoakSettings(
         EchoScript script,
         Maintenance maintenance,
         OwnFunction own,
-        List<Threshold> thresholds) {
+        List<Threshold> thresholds,
+        Duration slow) {
     private static final Duration LONG = Duration.ofHours(1);
     private static final Duration MAX_BETWEEN_LOOKS = Duration.ofSeconds(30);
     private static final Duration LEAST_BETWEEN_LOOKS = Duration.ofMillis(500);
@@ -139,6 +141,7 @@ public record SoakSettings(
         public Maintenance maintenance;
         public OwnFunction own;
         public List<Threshold> thresholds = List.of();
+        public Duration slow;
     }
 
     /** Returns the rate for a report, without a fraction if it has none. */

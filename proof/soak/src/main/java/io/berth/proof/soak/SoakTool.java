@@ -28,6 +28,7 @@ import io.berth.proof.load.FunctionMix;
 import io.berth.proof.load.HttpLoadTarget;
 import io.berth.proof.load.LoadTarget;
 import io.berth.proof.load.PlacementGap;
+import io.berth.proof.watch.GcLog;
 import io.berth.proof.watch.ResourceWatch;
 import io.berth.proof.watch.WatchedProcess;
 import io.berth.worker.history.HistoryException;
@@ -42,6 +43,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
@@ -146,27 +148,18 @@ public final class SoakTool extends Harness {
             final AdminSession cell,
             final List<FunctionSettings> created,
             final LocalCluster cluster) {
+        final SoakTail tail = new SoakTail(settings.slow());
         try (ClusterHistory history = new ClusterHistory(settings.history(), Stream::empty);
-                ElectionTimer elections =
-                        cluster == null ? null : new ElectionTimer(cluster).start()) {
+                StallMeter stalls = new StallMeter(tail.pauses);
+                ElectionTimer elections = cluster == null ? null : timerOf(cluster, tail.pauses)) {
             if (settings.own() == null) {
                 create(cell, created);
                 RecordedLimits.inForce(history.drill(), cell);
             }
             final ResourceWatch watch = watch(cluster);
             measureLiveHeaps(watch);
-            final LoadTarget target =
-                    settings.own() != null
-                            ? connectToOwn(handle, connectTimeout)
-                            : settings.script() == null
-                                    ? connectClient(handle, connectTimeout, history, created)
-                                    : connectOverHttp(created);
-            final SoakMeter meter =
-                    new SoakMeter(
-                            settings,
-                            target instanceof final ClientLoadTarget direct
-                                    ? direct.client()::leadershipTerm
-                                    : elections == null ? () -> 0 : elections::terms);
+            final LoadTarget target = connect(handle, connectTimeout, history, created);
+            final SoakMeter meter = new SoakMeter(settings, termsOf(target, elections), tail);
             // Tracking gaps uses memory per call, so it is done only with failovers.
             final PlacementGap gap = settings.maintenance().strikes() ? new PlacementGap() : null;
             final BackgroundLoad load =
@@ -184,6 +177,7 @@ public final class SoakTool extends Harness {
                 reporter.close();
                 reporter.failIfBroken();
                 failIfClosed();
+                addCollections(cluster, tail.pauses);
                 measureLiveHeaps(watch);
                 final SoakMaintenance.End end =
                         maintenance.end(check(history, cell, running == null && cluster != null));
@@ -197,7 +191,8 @@ public final class SoakTool extends Harness {
                         reporter.minutes(),
                         reporter.startNs(),
                         watch,
-                        end);
+                        end,
+                        tail);
             } finally {
                 load.close();
                 progress.clear();
@@ -205,6 +200,50 @@ public final class SoakTool extends Harness {
         } catch (final HistoryException ex) {
             throw new UserError("--history: " + ex.getMessage(), ex);
         }
+    }
+
+    private static ElectionTimer timerOf(final LocalCluster cluster, final Pauses pauses) {
+        return new ElectionTimer(cluster)
+                .reportTo(
+                        (fromNs, toNs) -> pauses.add(TailCause.ELECTION, fromNs, toNs),
+                        (fromNs, toNs) -> pauses.add(TailCause.SNAPSHOT, fromNs, toNs))
+                .start();
+    }
+
+    private static void addCollections(final LocalCluster cluster, final Pauses pauses) {
+        if (cluster != null) {
+            cluster.processes()
+                    .forEach(
+                            process ->
+                                    new GcLog(
+                                                    process.gcLog(),
+                                                    (fromNs, toNs) ->
+                                                            pauses.add(
+                                                                    TailCause.COLLECTION,
+                                                                    fromNs,
+                                                                    toNs))
+                                            .look());
+        }
+    }
+
+    private static LongSupplier termsOf(final LoadTarget target, final ElectionTimer elections) {
+        if (target instanceof final ClientLoadTarget direct) {
+            return direct.client()::leadershipTerm;
+        }
+        return elections == null ? () -> 0 : elections::terms;
+    }
+
+    private LoadTarget connect(
+            final ClusterHandle handle,
+            final Duration connectTimeout,
+            final ClusterHistory history,
+            final List<FunctionSettings> functions) {
+        if (settings.own() != null) {
+            return connectToOwn(handle, connectTimeout);
+        }
+        return settings.script() == null
+                ? connectClient(handle, connectTimeout, history, functions)
+                : connectOverHttp(functions);
     }
 
     private LoadTarget connectClient(

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.agrona.collections.LongLongConsumer;
 
 /**
  * Follows a JVM's {@code -Xlog:gc} file, which each JVM start overwrites. Counts the collections
@@ -19,10 +20,12 @@ public final class GcLog {
     private static final Pattern PAUSE =
             Pattern.compile(
                     "GC\\(\\d+\\) Pause .*?(?:(\\d+)M->(\\d+)M\\(\\d+M\\) )?(\\d+\\.\\d+)ms$");
+    private static final Pattern TIME = Pattern.compile("\\[(\\d{1,18})ns *]");
     private static final int MAX_AT_ONCE = 1 << 20;
     private static final double NS_PER_MS = 1e6;
 
     private final Path file;
+    private final LongLongConsumer onPause;
     private long offset;
     private String unfinished = "";
     private boolean counting;
@@ -34,7 +37,13 @@ public final class GcLog {
     private long heapTo;
 
     public GcLog(final Path file) {
+        this(file, (fromNs, toNs) -> {});
+    }
+
+    /** {@code onPause} gets the {@link System#nanoTime()} of each pause's beginning and end. */
+    public GcLog(final Path file, final LongLongConsumer onPause) {
         this.file = file;
+        this.onPause = onPause;
     }
 
     /** Starts over after a process restart. All collections in the new log count. */
@@ -85,9 +94,13 @@ public final class GcLog {
             if (pause.group(2) != null) {
                 heapAfter = Long.parseLong(pause.group(2)) << 20;
             }
+            final long ns = Math.round(Double.parseDouble(pause.group(3)) * NS_PER_MS);
+            final Matcher end = TIME.matcher(line);
+            if (end.find()) {
+                onPause.accept(Long.parseLong(end.group(1)) - ns, Long.parseLong(end.group(1)));
+            }
             if (counting) {
                 collections++;
-                final long ns = Math.round(Double.parseDouble(pause.group(3)) * NS_PER_MS);
                 pauseNs += ns;
                 longestPauseNs = Math.max(longestPauseNs, ns);
             }

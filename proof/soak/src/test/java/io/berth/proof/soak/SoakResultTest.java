@@ -55,7 +55,8 @@ class SoakResultTest {
                         null,
                         SoakSettings.Maintenance.NONE,
                         null,
-                        thresholds);
+                        thresholds,
+                        null);
         return new SoakResult(
                 settings,
                 tally,
@@ -67,7 +68,8 @@ class SoakResultTest {
                 0,
                 new ResourceWatch(List.of(), second, null),
                 new SoakMaintenance.End(
-                        List.of(), 0, 0, -1, new Soundness(doubleGranted, digestsEqual, null)));
+                        List.of(), 0, 0, -1, new Soundness(doubleGranted, digestsEqual, null)),
+                new SoakTail(null));
     }
 
     private void end(final ClientEnd end, final EndReason reason, final PlacementKind kind) {

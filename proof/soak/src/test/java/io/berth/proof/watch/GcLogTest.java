@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +40,16 @@ class GcLogTest {
                 + ") Pause Young (Allocation Failure) 18M->3M(61M) "
                 + ms
                 + "ms\n";
+    }
+
+    @Test
+    void shouldTellWhenEachPauseWas() throws IOException {
+        final List<Long> times = new ArrayList<>();
+        write(young(0, "5.000").replace("[1.0s]", "[1.0s][9000000ns]"));
+
+        new GcLog(file, (fromNs, toNs) -> times.addAll(List.of(fromNs, toNs))).look();
+
+        assertEquals(List.of(4_000_000L, 9_000_000L), times);
     }
 
     @Test
