@@ -20,7 +20,7 @@ const NS_PER_S = 1e9;
 const table = new Table(
   "#server-table",
   [
-    { title: "Server", width: 20, value: ({ name }) => name },
+    { title: "Server", width: 14, value: ({ name }) => name },
     {
       title: "State",
       kind: "text",
@@ -32,7 +32,7 @@ const table = new Table(
     { title: "Slots", value: ({ slots }) => slots },
     { title: "Busy", value: ({ busy }) => busy },
     { title: "Calls", value: ({ calls }) => calls },
-    { title: "Last failure", kind: "text", width: 40, value: failureOf },
+    { title: "Last failure", kind: "text", width: 30, value: failureOf },
   ],
   ({ state }) => Number(state === "FAILING"),
 );
@@ -41,12 +41,12 @@ const table = new Table(
 const lanes = new Table(
   "#lane-table",
   [
-    { title: "Team", width: 20, value: ({ team }) => team || "no team" },
+    { title: "Team", width: 14, value: ({ team }) => team || "no team" },
     { title: "Model", kind: "text", width: 20, value: ({ model }) => model || "any" },
     { title: "Slots held", value: ({ held }) => held },
     { title: "Waiting", value: ({ waiting }) => waiting },
     { title: "Longest wait, s", value: ({ longestMs }) => Math.round(longestMs / 1000) },
-    { title: "Why", kind: "text", width: 40, value: ({ why }) => why },
+    { title: "Why", kind: "text", width: 30, value: ({ why }) => why },
   ],
   ({ waiting }) => waiting,
 );
