@@ -17,13 +17,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * The idle strategies for the two threads of profile {@code dev}. The node's thread blocks on its
- * sockets until a heartbeat ({@link MemberPace}) or timer is due, and the service's thread blocks
- * until entries are committed. Both poll frequently during elections, which have timed steps and
- * send the service messages outside the log.
+ * The idle strategies for a node with two threads, unless they spin. The node's thread blocks on
+ * its sockets until a heartbeat ({@link MemberPace}) or timer is due, and the service's thread
+ * blocks until entries are committed. Both poll frequently during elections, which have timed steps
+ * and send the service messages outside the log.
  */
 public final class NodeWaits implements AutoCloseable {
     private static final long SERVICE_LONGEST_NS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -32,6 +33,7 @@ public final class NodeWaits implements AutoCloseable {
     private final ParkingWaiter service = new ParkingWaiter();
     private final MemberPace pace;
     private final boolean syncsLog;
+    private final boolean spins;
     private final EntryArrival arrival = new EntryArrival();
     private final DueTimers timers = new DueTimers();
     private final ActiveStreams streams =
@@ -52,16 +54,23 @@ public final class NodeWaits implements AutoCloseable {
     private int logStreamId;
 
     /** {@code syncsLog} says whether the archive syncs each write. */
-    public NodeWaits(final long heartbeatIntervalNs, final boolean syncsLog, final int members) {
+    public NodeWaits(
+            final long heartbeatIntervalNs,
+            final boolean syncsLog,
+            final int members,
+            final boolean spins) {
         this.syncsLog = syncsLog;
+        this.spins = spins;
         pace = new MemberPace(heartbeatIntervalNs, members == 1);
         node.listener(new Arrivals());
-        // Only the log channel uses manual control mode.
-        node.corkRules(
-                channel ->
-                        channel.isManualControlMode()
-                                ? new LogCorkRule(() -> hasQueued.getAsBoolean())
-                                : new CommitCorkRule());
+        if (!spins) {
+            // Only the log channel uses manual control mode.
+            node.corkRules(
+                    channel ->
+                            channel.isManualControlMode()
+                                    ? new LogCorkRule(() -> hasQueued.getAsBoolean())
+                                    : new CommitCorkRule());
+        }
     }
 
     /** Sets how the node's thread finds out whether any call is queued. */
@@ -118,6 +127,9 @@ public final class NodeWaits implements AutoCloseable {
 
     /** Returns an idle strategy for the node's thread. */
     public IdleStrategy ofNode(final SetupRepeater setupRepeater) {
+        if (spins) {
+            return setupRepeater.pollingWhileIdle(new Spinning());
+        }
         return setupRepeater.pollingWhileIdle(
                 new WaitingIdleStrategy(
                         node,
@@ -130,6 +142,9 @@ public final class NodeWaits implements AutoCloseable {
 
     /** Returns an idle strategy for the service's thread. */
     public IdleStrategy ofService() {
+        if (spins) {
+            return new BusySpinIdleStrategy();
+        }
         return new WaitingIdleStrategy(
                         service,
                         () ->
@@ -178,6 +193,25 @@ public final class NodeWaits implements AutoCloseable {
     @Override
     public void close() {
         node.close();
+    }
+
+    /** Never blocks. The driver and its links find their readable sockets themselves. */
+    private final class Spinning implements IdleStrategy {
+        @Override
+        public void idle(final int workCount) {
+            node.worked();
+            if (workCount == 0) {
+                Thread.onSpinWait();
+            }
+        }
+
+        @Override
+        public void idle() {
+            idle(0);
+        }
+
+        @Override
+        public void reset() {}
     }
 
     private final class Arrivals implements ArrivalListener {

@@ -230,15 +230,15 @@ public class GroupContext extends MemberContext {
                             + Outbox.MAX_MESSAGE_LENGTH
                             + " bytes does not fit the egress channel");
         }
-        final boolean dev = configuration.profile() == NodeProfile.DEV;
         waits =
-                dev
+                configuration.sharesThread()
                         ? new NodeWaits(
                                 configuration.failover().heartbeatIntervalNs(),
                                 configuration.fileSyncLevel() > 0,
-                                configuration.members().size())
+                                configuration.members().size(),
+                                configuration.profile() == NodeProfile.LOW_LATENCY)
                         : null;
-        setupRepeater = new SetupRepeater(dev ? waits.node() : null);
+        setupRepeater = new SetupRepeater(waits == null ? null : waits.node());
         marksDir = configuration.aeronDir().resolve("marks").toFile();
         errorHandler = new NodeErrorHandler(log);
         guard = new IngressGuard(access());
@@ -250,7 +250,7 @@ public class GroupContext extends MemberContext {
         }
     }
 
-    /** Returns the idle strategies of profile {@code dev}, or null. The runtime closes them. */
+    /** Returns the idle strategies of a node with two threads, or null. The runtime closes them. */
     public NodeWaits waits() {
         return waits;
     }
@@ -394,8 +394,8 @@ public class GroupContext extends MemberContext {
 
     /**
      * Configures the service's Aeron client to park, not yield, while it waits for the driver: a
-     * new leader waits once per session, on a CPU that the driver may need. In profile {@code dev}
-     * the service's thread runs the client, as a separate thread would poll only every 16 ms.
+     * new leader waits once per session, on a CPU that the driver may need. With two threads, the
+     * service's thread runs the client, as a separate thread would poll only every 16 ms.
      */
     Aeron.Context serviceAeronContext() {
         return DriverSetup.newClientContext(configuration.aeronDir().toString())

@@ -2,7 +2,6 @@ package io.berth.node.group;
 
 import io.berth.node.aeron.ElectionWatchdog;
 import io.berth.node.member.NodeConfiguration;
-import io.berth.node.member.NodeProfile;
 import io.berth.node.storage.BackupKeeper;
 import io.berth.node.storage.CodeKeeper;
 import io.berth.node.storage.StorageKeeper;
@@ -43,7 +42,7 @@ public final class GroupHost implements AutoCloseable {
         context.conclude();
         context.recover();
         final AeronRuntime runtime =
-                context.configuration().profile() == NodeProfile.DEV
+                context.configuration().sharesThread()
                         ? new InvokedNodeRuntime(context)
                         : new ThreadedNodeRuntime(context);
         final GroupHost node = new GroupHost(context, runtime, context.takeDriverDirectory());

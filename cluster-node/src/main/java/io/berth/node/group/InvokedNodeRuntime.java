@@ -6,7 +6,9 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.berth.node.aeron.DriverEvents;
 import io.berth.node.aeron.SessionWarmUp;
+import io.berth.node.member.NodeProfile;
 import io.berth.node.member.NodeStartException;
+import io.berth.node.member.NodeThreads;
 import io.berth.transport.LinkedDriver;
 import io.berth.transport.PrivateDriver;
 import java.util.concurrent.CountDownLatch;
@@ -44,7 +46,14 @@ final class InvokedNodeRuntime implements AeronRuntime {
 
     InvokedNodeRuntime(final GroupContext ctx) {
         this.ctx = ctx;
-        thread = new Thread(this::run, "berth-node-" + ctx.configuration().nodeId());
+        // Tools pin a spinning thread by its name.
+        final boolean spins = ctx.configuration().profile() == NodeProfile.LOW_LATENCY;
+        thread =
+                new Thread(
+                        this::run,
+                        spins
+                                ? NodeThreads.CONSENSUS
+                                : "berth-node-" + ctx.configuration().nodeId());
         thread.setDaemon(true);
     }
 

@@ -12,7 +12,6 @@ import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeCertificate;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeLocks;
-import io.berth.node.member.NodeProfile;
 import io.berth.node.member.NodeStartException;
 import io.berth.node.member.RestartMode;
 import io.berth.node.network.NetworkRoutes;
@@ -112,7 +111,7 @@ public final class NodeLauncher {
                 final GroupMember member = members.load(file, line -> log(err, line));
                 if (ownsProcess) {
                     ClusterTls.useInProcess(member.configuration().access().tls());
-                    if (member.configuration().profile() == NodeProfile.DEV) {
+                    if (member.configuration().sharesThread()) {
                         DriverSetup.readOnlyReadableSocketsIfFew();
                     }
                 }

@@ -17,7 +17,6 @@ import io.berth.node.access.MemberSources;
 import io.berth.node.disk.FrameChecksum;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.NodeConfiguration;
-import io.berth.node.member.NodeProfile;
 import io.berth.node.member.NodeThreads;
 import io.berth.node.network.NetworkRoutes;
 import io.berth.node.storage.DiskSpace;
@@ -39,20 +38,20 @@ final class TransportContexts {
 
     static MediaDriver.Context driver(final GroupContext ctx) {
         final NodeConfiguration configuration = ctx.configuration();
-        final boolean dev = configuration.profile() == NodeProfile.DEV;
-        if (dev) {
+        final boolean isInvoked = configuration.sharesThread();
+        if (isInvoked) {
             NodeLinks.open(ctx, ctx.waits().node());
             ctx.guard().follow(ctx.waits().node().links());
         }
         final MemberSources sources = new MemberSources(configuration, ctx.access(), ctx.log());
         final MediaDriver.Context driver =
                 DriverSetup.newContext(
-                                dev ? ctx.waits().node() : null,
+                                isInvoked ? ctx.waits().node() : null,
                                 ctx.hasClients() ? sources : sources.withClosedIngress(),
                                 LocalUsers.ofNode(configuration.self().ingress()))
                         .aeronDirectoryName(configuration.aeronDir().toString())
                         .warnIfDirectoryExists(false)
-                        .threadingMode(dev ? ThreadingMode.INVOKER : ThreadingMode.DEDICATED)
+                        .threadingMode(isInvoked ? ThreadingMode.INVOKER : ThreadingMode.DEDICATED)
                         .nameResolver(new MemberNameResolver(configuration.members()))
                         // The DNS thread handles new publications one by one, which delays a new
                         // leader. Disable it if no names need resolving.
@@ -88,8 +87,8 @@ final class TransportContexts {
                 && ctx.configuration().members().size() > 1) {
             driver.sendChannelEndpointSupplier(ctx.setupRepeater());
         }
-        sendFromSessionPort(driver, configuration, dev ? ctx.waits().node() : null);
-        if (!dev) {
+        sendFromSessionPort(driver, configuration, isInvoked ? ctx.waits().node() : null);
+        if (!isInvoked) {
             driver.conductorIdleStrategy(ctx.newParkingStrategy())
                     .conductorThreadFactory(NodeThreads.named(NodeThreads.DRIVER))
                     .senderIdleStrategy(ctx.setupRepeater().pollingWhileIdle(ctx.newIdleStrategy()))
@@ -124,7 +123,7 @@ final class TransportContexts {
     static Archive.Context archive(final GroupContext ctx, final AgentInvoker driverInvoker) {
         final NodeConfiguration configuration = ctx.configuration();
         final MemberEndpoints self = configuration.self();
-        final boolean dev = configuration.profile() == NodeProfile.DEV;
+        final boolean isInvoked = configuration.sharesThread();
         final Archive.Context archive =
                 new Archive.Context()
                         .aeronDirectoryName(configuration.aeronDir().toString())
@@ -135,7 +134,9 @@ final class TransportContexts {
                                 "aeron:udp?endpoint=" + MemberEndpoints.host(self.archive()) + ":0")
                         .recordingEventsEnabled(false)
                         .threadingMode(
-                                dev ? ArchiveThreadingMode.INVOKER : ArchiveThreadingMode.DEDICATED)
+                                isInvoked
+                                        ? ArchiveThreadingMode.INVOKER
+                                        : ArchiveThreadingMode.DEDICATED)
                         .idleStrategySupplier(ctx::newParkingStrategy)
                         .threadFactory(NodeThreads.named(NodeThreads.ARCHIVE))
                         .recorderIdleStrategySupplier(ctx::newIdleStrategy)

@@ -69,16 +69,11 @@ public record AccessSettings(
     }
 
     /** Throws a {@link ConfigurationException} if links are on, but cannot work for this group. */
-    void checkLinks(final NodeProfile profile, final List<MemberEndpoints> members) {
+    void checkLinks(final List<MemberEndpoints> members) {
         if (!tls.links().isOn()) {
             return;
         }
-        if (profile == NodeProfile.LOW_LATENCY) {
-            throw new ConfigurationException(
-                    "the profile low-latency uses UDP: set "
-                            + LinkSettings.KEY
-                            + "=off in the whole cluster, on a private network");
-        }
+
         for (final MemberEndpoints member : members) {
             final int linkPort = MemberEndpoints.port(member.ingress()) + LinkSettings.PORT_OFFSET;
             final String link = MemberEndpoints.host(member.ingress()) + ':' + linkPort;

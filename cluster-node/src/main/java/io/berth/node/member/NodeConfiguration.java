@@ -134,7 +134,7 @@ public record NodeConfiguration(
                 properties.termLength("berth.log.term", profile.logTermLength, 1 << 20, 256 << 20);
         final int segment = segmentLength(properties, logTerm);
         final AccessSettings access = AccessSettings.read(properties);
-        access.checkLinks(profile, members);
+        access.checkLinks(members);
         final NodeConfiguration configuration =
                 new NodeConfiguration(
                         nodeId,
@@ -336,5 +336,10 @@ public record NodeConfiguration(
         } catch (final IllegalArgumentException e) {
             throw new ConfigurationException("berth.keys.file: " + e.getMessage());
         }
+    }
+
+    /** Returns whether the media driver, the archive and the consensus module share a thread. */
+    public boolean sharesThread() {
+        return profile.sharesThread(access.tls().links().isOn());
     }
 }

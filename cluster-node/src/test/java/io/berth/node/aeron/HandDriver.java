@@ -20,7 +20,7 @@ import org.agrona.concurrent.IdleStrategy;
 final class HandDriver implements AutoCloseable {
     final Aeron aeron;
     final ActiveStreams streams;
-    private final NodeWaits waits = new NodeWaits(TimeUnit.SECONDS.toNanos(1), false, 3);
+    private final NodeWaits waits = new NodeWaits(TimeUnit.SECONDS.toNanos(1), false, 3, false);
     private final List<Throwable> errors = new ArrayList<>();
     private final MediaDriver driver;
     private final AgentInvoker invoker;

@@ -137,7 +137,6 @@ class NodeConfigurationTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "berth.profile; low-latency; set berth.links=off",
                 "berth.cluster.members; 1,a:1,a:2,a:3,a:4,a:5|2,a:6,a:7,a:8,a:9,a:10; needs the TCP port a:6",
                 "berth.cluster.members; 1,a:65531,a:2,a:3,a:4,a:5; needs the TCP port a:65536",
                 "berth.cluster.members; 1,a:1,b:1,a:3,a:4,a:5; two endpoints with the same port"

@@ -42,7 +42,7 @@ final class CpuChecks {
     private static Finding cores(final Host host, final Wanted wanted) {
         final List<Integer> allowed = allowed(host);
         final int physical = physicalCores(host, allowed);
-        final int threads = wanted.profile().pathThreads();
+        final int threads = wanted.pathThreads();
         final int all = Host.processors(host.text(CPUS + "online").orElse("")).size();
         final String found =
                 physical
@@ -53,7 +53,7 @@ final class CpuChecks {
                         + host.field("/proc/cpuinfo", "model name")
                                 .map(model -> " (" + model + ")")
                                 .orElse("");
-        final int spinning = wanted.profile().spinningThreads();
+        final int spinning = wanted.spinningThreads().size();
         if (spinning > 0 && physical < spinning) {
             return Finding.fail(
                     found,
@@ -85,7 +85,7 @@ final class CpuChecks {
                 host.text("/sys/fs/cgroup" + OwnCgroup.of(host).path() + "/cpuset.cpus.partition")
                         .map(text -> text.startsWith("isolated"))
                         .orElse(false);
-        final int wantedCores = wanted.profile().spinningThreads();
+        final int wantedCores = wanted.spinningThreads().size();
         final String found =
                 partition
                         ? "a cpuset partition that is isolated"
@@ -107,7 +107,7 @@ final class CpuChecks {
                         host.text(CPUS + "nohz_full")
                                 .filter(text -> !text.contains("null"))
                                 .orElse(""));
-        final int wantedCores = wanted.profile().spinningThreads();
+        final int wantedCores = wanted.spinningThreads().size();
         return Finding.okOrWarning(
                 tickless.size() >= wantedCores,
                 tickless.isEmpty() ? "none" : String.valueOf(tickless.size()),
@@ -129,9 +129,9 @@ final class CpuChecks {
             return Finding.fail(found, "none: busy-spinning threads use up a quota", how);
         }
         return Finding.okOrWarning(
-                throttled <= 0 && (processors < 0 || processors >= wanted.profile().pathThreads()),
+                throttled <= 0 && (processors < 0 || processors >= wanted.pathThreads()),
                 found,
-                "none, or at least " + wanted.profile().pathThreads() + " CPUs and never throttled",
+                "none, or at least " + wanted.pathThreads() + " CPUs and never throttled",
                 how);
     }
 

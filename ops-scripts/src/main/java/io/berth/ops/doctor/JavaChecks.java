@@ -115,7 +115,7 @@ final class JavaChecks {
         for (final String task : host.names("/proc/" + pid + "/task")) {
             final String directory = "/proc/" + pid + "/task/" + task;
             final String thread = host.text(directory + "/comm").orElse("");
-            if (!wanted.profile().isSpinning(thread)) {
+            if (!wanted.spinningThreads().contains(thread)) {
                 continue;
             }
             seen++;

@@ -43,15 +43,9 @@ final class NetworkChecks {
                     "a choice between encryption and clear text",
                     "berth.links=off on a private network, or links as docs/operate/encryption.md describes");
         }
-        final LinkSettings links = wanted.needs().links();
-        return wanted.lowLatency() && links.isOn()
-                ? Finding.fail(
-                        links.modeName(),
-                        "off, because the profile low-latency needs UDP",
-                        "berth.links=off in the whole cluster, on a private network")
-                : links(
-                        wanted.needs().configuration().access().tls(),
-                        LinkPort.of(wanted.needs().configuration().self().ingress()));
+        return links(
+                wanted.needs().configuration().access().tls(),
+                LinkPort.of(wanted.needs().configuration().self().ingress()));
     }
 
     static Finding links(final TlsSettings tls, final LinkPort port) {

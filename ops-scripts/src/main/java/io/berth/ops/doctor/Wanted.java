@@ -2,6 +2,7 @@ package io.berth.ops.doctor;
 
 import io.berth.node.group.NodeNeeds;
 import io.berth.node.member.NodeProfile;
+import java.util.Set;
 
 /**
  * The requirements against which a host is checked.
@@ -11,6 +12,14 @@ import io.berth.node.member.NodeProfile;
 public record Wanted(NodeNeeds needs, boolean configured) {
     NodeProfile profile() {
         return needs.profile();
+    }
+
+    int pathThreads() {
+        return profile().pathThreads(needs.links().isOn()).size();
+    }
+
+    Set<String> spinningThreads() {
+        return profile().spinningThreads(needs.links().isOn());
     }
 
     boolean lowLatency() {

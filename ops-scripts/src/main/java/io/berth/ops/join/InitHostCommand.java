@@ -78,7 +78,7 @@ public final class InitHostCommand extends HostCommand {
             names = "--links",
             paramLabel = "MODE",
             description =
-                    "Whether calls and Raft logs travel over TLS: required, optional or off. Choose off only for a private network, or for the profile low-latency (default: required for a new cluster).")
+                    "Whether calls and Raft logs travel over TLS: required, optional or off. Choose off only for a private network (default: required for a new cluster).")
     private String links;
 
     @Mixin private RestoreOptions restore;

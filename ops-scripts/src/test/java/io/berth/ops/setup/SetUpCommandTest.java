@@ -226,7 +226,6 @@ class SetUpCommandTest {
             assertHas(
                     BERTH.run("doctor --profile low-latency --config", file()).exits(1).text(),
                     taken,
-                    "low-latency needs UDP",
                     "concerns only UDP");
             CompletableFuture.runAsync(() -> CloseHelper.quietClose(() -> other.accept().close()));
             assertHas(

@@ -4,10 +4,12 @@ import static io.berth.system.TestCluster.TENANT;
 import static io.berth.system.TestCluster.oneNode;
 import static io.berth.system.TestCluster.productionNodes;
 import static io.berth.system.TestCluster.read;
+import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.client.BerthClient;
 import io.berth.client.ClusterHandle;
@@ -107,6 +109,32 @@ class LinkedClusterTest {
                 assertRuns(newcomer);
             }
             cluster.assertSound();
+        }
+    }
+
+    @Test
+    void shouldServeWithThreadsThatSpinAndCanBePinned() {
+        Program.require("taskset");
+        assumeTrue(
+                read(Path.of("/proc/self/status")).contains("Cpus_allowed_list:\t0-"),
+                "needs the CPUs 0 and 1");
+        try (TestCluster started =
+                TestCluster.of(oneNode().profile("low-latency"), LocalLinks::require)) {
+            started.createFunction("short", DEADLINE);
+            assertRuns(started.client());
+            started.restartNodes(Signal.KILL);
+            assertRuns(started.client());
+
+            assertHas(
+                    Program.of(
+                                    "bash",
+                                    Guide.ROOT.resolve("ops-scripts/src/main/dist/bin/pin-node"),
+                                    started.node(0).handle().orElseThrow().pid(),
+                                    0,
+                                    "0-1")
+                            .ok(),
+                    "berth-consensus on processor 0",
+                    "berth-service on processor 1");
         }
     }
 

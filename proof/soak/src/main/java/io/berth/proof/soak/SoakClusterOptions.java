@@ -134,9 +134,7 @@ final class SoakClusterOptions {
         Checks.check(failoverEvery.isZero() || start, "--failover-every needs --start");
         Checks.check(keep == null || start, "--keep needs --start");
         Checks.check(!links || start, "--links needs --start");
-        Checks.check(
-                !links || !"low-latency".equals(profile),
-                "the profile low-latency uses only UDP: omit --links or --profile");
+
         Checks.check(
                 start || isLocal || snapshotEvery.isZero() && !noCollections,
                 "--snapshot-every and --no-gc need a local cluster, not --ingress");

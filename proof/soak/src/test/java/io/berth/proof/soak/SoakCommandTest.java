@@ -13,7 +13,6 @@ class SoakCommandTest {
             value = {
                 "--runtime Node | --runtime needs --start",
                 "--links | --links needs --start",
-                "--start --links --profile low-latency | the profile low-latency uses only UDP: omit --links or --profile",
                 "--start --runtime ruby | --runtime is node or python, not ruby",
                 "--start --runtime node --tenants 2 | --runtime uses one tenant: omit --tenants",
                 "--start --runtime python --history h | a front end records no history: omit --history or --runtime",
