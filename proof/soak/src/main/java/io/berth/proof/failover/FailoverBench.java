@@ -10,6 +10,8 @@ import io.berth.proof.harness.SandboxCount;
 import io.berth.proof.harness.Soundness;
 import io.berth.proof.load.BackgroundLoad;
 import io.berth.proof.load.ClientLoadTarget;
+import io.berth.proof.load.LatencySummary;
+import io.berth.proof.load.LoadCall;
 import io.berth.proof.load.LoadTally;
 import io.berth.proof.load.OpenEndedRate;
 import io.berth.proof.load.PlacementGap;
@@ -45,6 +47,13 @@ public final class FailoverBench extends Harness {
     private final PlacementGap gap = new PlacementGap();
     private final LatencySeries series = new LatencySeries();
     private final List<FailoverRound> rounds = new ArrayList<>();
+    private final LatencySummary placement = new LatencySummary();
+
+    /**
+     * When the warm-up has ended, or null. New JVMs place their first calls up to a second late.
+     */
+    private volatile Long warmNs;
+
     private long calmGapNs;
 
     // Set by begin.
@@ -96,7 +105,7 @@ public final class FailoverBench extends Harness {
         final ClientLoadTarget target = connect(DEADLINE, TENANT, List.of());
         client.accept(target);
         ownLoad = startLoad(target);
-        ownLoad.awaitFlowing(WARM_UP, LIMIT);
+        warmUp(ownLoad);
         sandboxes = SandboxCount.of(cluster());
         watch = own(new ElectionTimer(cluster()).start());
         ownRound =
@@ -136,6 +145,7 @@ public final class FailoverBench extends Harness {
                 settings,
                 List.copyOf(rounds),
                 tally,
+                placement,
                 open,
                 new Soundness(
                         end.doubleGranted(),
@@ -164,7 +174,7 @@ public final class FailoverBench extends Harness {
         final BackgroundLoad load =
                 startLoad(new ClientLoadTarget(running.handle(), connectTimeout, DEADLINE));
         try {
-            load.awaitFlowing(WARM_UP, LIMIT);
+            warmUp(load);
             final long firstTerm = running.newestTerm();
             final PlannedRounds planned = new PlannedRounds(settings, this, running, load, gap);
             runRounds(planned::round);
@@ -176,6 +186,7 @@ public final class FailoverBench extends Harness {
                     settings,
                     List.copyOf(rounds),
                     tally,
+                    placement,
                     open,
                     new Soundness(0, areEqual, null),
                     0,
@@ -218,7 +229,19 @@ public final class FailoverBench extends Harness {
                         target,
                         DEADLINE,
                         tally.andThen(settings.countsResults() ? gap::acceptResult : gap)
-                                .andThen(series)));
+                                .andThen(series)
+                                .andThen(this::recordPlacement)));
+    }
+
+    private void warmUp(final BackgroundLoad load) {
+        load.awaitFlowing(WARM_UP, LIMIT);
+        warmNs = System.nanoTime();
+    }
+
+    private void recordPlacement(final LoadCall call) {
+        if (warmNs != null && call.isPlaced() && call.startNs() - warmNs >= 0) {
+            placement.record(call.placedNs() - call.startNs());
+        }
     }
 
     private void runRounds(final IntFunction<FailoverRound> round) {

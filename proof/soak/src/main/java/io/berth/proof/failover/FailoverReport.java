@@ -4,6 +4,7 @@ import io.berth.ops.output.Machine;
 import io.berth.ops.output.ReportText;
 import io.berth.ops.output.TextTable;
 import io.berth.proof.harness.Soundness;
+import io.berth.proof.load.LatencySummary;
 import io.berth.proof.load.LoadCall;
 import io.berth.proof.load.LoadTally;
 import io.berth.proof.output.FailedChecks;
@@ -17,6 +18,7 @@ import java.util.function.Function;
 /**
  * The result of a failover measurement. The keys of {@link #toMap()} must stay stable.
  *
+ * @param placement the time to placement of the calls after the warm-up.
  * @param open invocations that still had no outcome at the end.
  * @param soundness the checks of the cluster after every round and at the end.
  * @param warmLost sandboxes that were stopped or died during the rounds.
@@ -30,6 +32,7 @@ public record FailoverReport(
         FailoverSettings settings,
         List<FailoverRound> rounds,
         LoadTally tally,
+        LatencySummary placement,
         int open,
         Soundness soundness,
         long warmLost,
@@ -131,8 +134,8 @@ public record FailoverReport(
                 "state digests %s, unexpected elections %d%n",
                 soundness.digestsEqual() ? "equal" : "not confirmed equal", spuriousElections);
         out.printf(
-                "placement %s (p50 / p99 / p99.9 / max, from each call's scheduled start)%n",
-                tally.placement().toText());
+                "placement %s (p50 / p99 / p99.9 / max, from each call's scheduled start, after the warm-up)%n",
+                placement.toText());
         if (tally.placement(LoadCall.Route.BOOKED).count() > 0) {
             out.printf(
                     Locale.ROOT,

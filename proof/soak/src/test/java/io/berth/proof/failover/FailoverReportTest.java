@@ -161,6 +161,7 @@ class FailoverReportTest {
                         FailoverSettings.Means.SIGNAL),
                 rounds,
                 tally,
+                tally.placement(),
                 open,
                 new Soundness(doubleGranted, digestsEqual, null),
                 warmLost,
