@@ -27,6 +27,7 @@ import io.berth.node.aeron.ElectionPatience;
 import io.berth.node.aeron.NewLeaderGrace;
 import io.berth.node.aeron.NodeClock;
 import io.berth.node.aeron.NodeWaits;
+import io.berth.node.aeron.NominationOrder;
 import io.berth.node.aeron.PatientClock;
 import io.berth.node.aeron.ReleasingIdleStrategy;
 import io.berth.node.aeron.SetupRepeater;
@@ -78,6 +79,7 @@ public class GroupContext extends MemberContext {
     protected final SessionLimits sessionLimits;
     private final NewLeaderGrace grace;
     private final Candidacy candidacy;
+    private final NominationOrder order;
     private final StepDown stepDown = new StepDown();
     private final MemberMover mover;
     private IngressGuard guard;
@@ -97,6 +99,7 @@ public class GroupContext extends MemberContext {
             component.lookUpMembers();
         }
         candidacy = new Candidacy(configuration.failover());
+        order = ConsensusContexts.nominationOrder(configuration);
         mover = new MemberMover(configuration.memberList());
         sessionLimits = new SessionLimits(StartChecks.sessionLimit(configuration));
         grace =
@@ -178,9 +181,10 @@ public class GroupContext extends MemberContext {
         return stepDown;
     }
 
-    /** Reports that another member's process has ended. Thread-safe. */
-    void onExit(final int member) {
-        stepDown.onExit(member);
+    /** Reports that the process of the member at this place in the list has ended. Thread-safe. */
+    void onExit(final int place) {
+        order.onExit(place);
+        stepDown.onExit(configuration.members().get(place).id());
         if (waits != null) {
             waits.node().wake();
         }
@@ -320,10 +324,7 @@ public class GroupContext extends MemberContext {
         return consensus
                 .clusterClock(clock)
                 .clusterTimeConsumerSupplier(ignored -> time -> afterCycle(clock.endCycle(time)))
-                .random(
-                        patience.nominations(
-                                candidacy.nominations(
-                                        ConsensusContexts.nominationOrder(configuration))))
+                .random(patience.nominations(candidacy.nominations(order)))
                 .errorHandler(truncation.errors(patience.errors(errorHandler)));
     }
 

@@ -69,12 +69,11 @@ public final class GroupHost implements AutoCloseable {
         final List<ExitWatch> watches = new ArrayList<>();
         for (int i = 0; i < configuration.members().size(); i++) {
             final int place = i;
-            final int id = configuration.members().get(place).id();
-            if (id != configuration.nodeId()) {
+            if (configuration.members().get(place).id() != configuration.nodeId()) {
                 watches.add(
                         new ExitWatch(
                                 () -> configuration.members().get(place).ingress(),
-                                () -> context.onExit(id)));
+                                () -> context.onExit(place)));
             }
         }
         return watches;

@@ -17,4 +17,14 @@ class NominationOrderTest {
             }
         }
     }
+
+    @Test
+    void shouldNotWaitForAMemberThatHasEnded() {
+        final NominationOrder order = new NominationOrder(1, 3);
+
+        order.onExit(2);
+        assertTrue(order.nextDouble() * 3 >= 1);
+        order.onExit(0);
+        assertTrue(order.nextDouble() * 3 < 0.25);
+    }
 }
