@@ -9,7 +9,6 @@ import java.util.concurrent.TimeUnit;
  */
 public final class NominationOrder extends Random {
     private static final double SHARE_OF_CHANCE = 0.25;
-
     private static final long EXIT_COUNTS_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final int place;

@@ -73,7 +73,6 @@ public record AccessSettings(
         if (!tls.links().isOn()) {
             return;
         }
-
         for (final MemberEndpoints member : members) {
             final int linkPort = MemberEndpoints.port(member.ingress()) + LinkSettings.PORT_OFFSET;
             final String link = MemberEndpoints.host(member.ingress()) + ':' + linkPort;

@@ -34,7 +34,6 @@ final class FileSection {
     }
 
     private static String explain(final String key, final List<String> keys) {
-
         // A long one may be a team's key in the wrong place.
         return (key.length() > LONGEST_QUOTED ? "this" : "'" + key + "'")
                 + " is not a setting here: "

@@ -28,7 +28,7 @@ final class PoolDirectory {
         this.storage = storage;
     }
 
-    /** Reads the documents again of the pools that requests wait for. */
+    /** Rereads the documents of the pools that requests wait for. */
     void refresh() {
         byTenant.forEach(
                 (tenant, snapshot) -> {

@@ -147,10 +147,7 @@ public final class PoolRequest {
     }
 
     /** Counts the request, unless that is done. */
-    public void end() {
-        if (!isEnded) {
-            isEnded = true;
-            watch(null);
+    public void end() { watch(null); if (!isEnded) { isEnded = true;
             pool.conversations.end(conversation);
             record.tokens = tokens == null ? null : tokens.count();
             meter.count(lane, record);

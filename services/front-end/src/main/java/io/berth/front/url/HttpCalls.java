@@ -160,7 +160,6 @@ public final class HttpCalls {
         final CallTrace trace = tracer.begin(request, function, CallTrace.Trigger.URL);
         final ServerCall call =
                 new ServerCall(this, request, function, pooled, key, context, trace);
-
         if (proxy == null) {
             request.exchange().loop().execute(call::passToWorker);
         } else {
