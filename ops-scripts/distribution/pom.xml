@@ -87,6 +87,8 @@
           <plugin>
             <artifactId>maven-resources-plugin</artifactId>
             <executions>
+              <!-- The settings of the test platform, which keep the logs of a failed test. -->
+              <execution><id>tests</id><phase>process-test-resources</phase><goals><goal>testResources</goal></goals></execution>
               <execution>
                 <id>control</id><phase>prepare-package</phase><goals><goal>copy-resources</goal></goals>
                 <configuration>
