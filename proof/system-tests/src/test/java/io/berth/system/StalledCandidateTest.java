@@ -32,7 +32,8 @@ class StalledCandidateTest {
             cluster.awaitHealthy();
             final NodeView leader = cluster.leader();
             final List<LocalProcess> followers = new ArrayList<>(cluster.local().nodes());
-            cluster.strike(Signal.KILL, followers.remove(leader.node()));
+            // A ballot lasts only while the vote of a silent node is awaited.
+            cluster.strike(Signal.STOP, followers.remove(leader.node()));
             final AtomicReference<LocalProcess> candidate = new AtomicReference<>();
             cluster.await(
                     "a candidate",
