@@ -194,6 +194,8 @@ class InstalledClusterTest {
                 // This cluster has no event store. EventCommandsTest checks the metrics of its
                 // alerts.
                 .filter(name -> !name.startsWith("berth_events") && !name.startsWith(OF_ROUTES))
+                // Pools need a front end too. PoolsTest checks their metrics.
+                .filter(name -> !name.startsWith("berth_pool_") && !name.startsWith("berth_team_"))
                 .forEach(name -> awaitSeries(name + " or " + name + "_bucket"));
         for (final String process : List.of(nodeHttp.get(leader()), worker)) {
             Files.writeString(directory.resolve("scraped"), body(process + "/metrics"));

@@ -12,7 +12,9 @@ import io.berth.client.ServerPayload;
 import io.berth.client.protocol.EndReason;
 import io.berth.ops.local.Signal;
 import io.berth.storage.Sha256;
+import io.berth.system.SharedCluster;
 import io.berth.system.TestCluster;
+import io.berth.testing.Http;
 import io.berth.testing.Program;
 import io.berth.wire.WaitWords;
 import java.io.IOException;
@@ -159,6 +161,50 @@ class PoolsTest extends ProxyFixture {
                                 + line.path("server").asText()
                                 + ".*why queued.*"),
                 story);
+    }
+
+    @Test
+    void shouldShowTheQueueAndTheTokensOfEachTeamInTheMetrics() throws Exception {
+        applyTeams();
+        apply(file.replace("priority: low", "limit: 1"));
+        assertStatus(200, post("/", "batch-key").head());
+        next();
+        post("/hold", "batch-key");
+        next();
+        post("/waits", "batch-key");
+        awaitQueue("batch alpha 1");
+
+        final String ofNode = "http://" + cluster.node(0).httpAddress() + "/metrics";
+        awaitMetrics(
+                ofNode,
+                "team_slots 1.0",
+                "team_held_slots 1.0",
+                "team_waiting_requests 1.0",
+                "pool_waiting_requests 1.0",
+                "pool_longest_wait_seconds ");
+        assertTrue(Http.get(ofNode).expect(200).contains("berth_pool_stranded_slots{"));
+        awaitMetrics(
+                SharedCluster.metricsUrl(cluster),
+                "pool_requests_total 1.0",
+                "pool_unserved_requests_total 0.0",
+                "pool_queue_seconds_total ",
+                "pool_prompt_tokens_total 9.0",
+                "pool_cached_tokens_total 0.0",
+                "pool_completion_tokens_total 4.0");
+    }
+
+    /** Each sample is one of the team batch, without its labels and the prefix of its name. */
+    private void awaitMetrics(final String url, final String... samples) {
+        final String labels = "\\{[^}]*function=\"" + site + "\"[^}]*team=\"batch\"[^}]*}";
+        for (final String sample : samples) {
+            cluster.await(
+                    sample,
+                    () ->
+                            Http.get(url)
+                                    .expect(200)
+                                    .replaceAll(labels, "")
+                                    .contains("\nberth_" + sample));
+        }
     }
 
     @ParameterizedTest

@@ -3,8 +3,11 @@ package io.berth.system.proxy;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.berth.front.FrontEndSettings;
+import io.berth.metrics.HttpAddress;
 import io.berth.system.TestCluster;
 import io.berth.testing.Program;
+import io.berth.transport.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,7 +41,12 @@ abstract class ProxyFixture {
                                 .frontEndProperty("berth.front.idle.timeout", "8s")
                                 .frontEndProperty(
                                         "berth.front.access.log",
-                                        directory.resolve("access.log").toString()));
+                                        directory.resolve("access.log").toString())
+                                .frontEndProperty(
+                                        FrontEndSettings.METRICS_ADDRESS,
+                                        "127.0.0.1:" + new FreePorts().next())
+                                .nodeProperty(
+                                        HttpAddress.KEY, "127.0.0.1:" + new FreePorts().next()));
         cluster.local().frontEnds().awaitReady();
     }
 
