@@ -78,6 +78,6 @@ class BenchServersCommandTest {
     @Test
     void shouldCompareRoutingByModelWithPassingThrough() {
         Stream.of("haproxy", "nginx", "wrk").forEach(Program::require);
-        assertReports("models", "CPU time, routed to passed through: Berth +at most 1.3 +\\d.*");
+        assertReports("models", "CPU time, routed to passed through: Berth +at most 1.30 +\\d.*");
     }
 }
