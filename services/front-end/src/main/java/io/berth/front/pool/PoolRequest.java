@@ -147,7 +147,10 @@ public final class PoolRequest {
     }
 
     /** Counts the request, unless that is done. */
-    public void end() { watch(null); if (!isEnded) { isEnded = true;
+    public void end() {
+        watch(null);
+        if (!isEnded) {
+            isEnded = true;
             pool.conversations.end(conversation);
             record.tokens = tokens == null ? null : tokens.count();
             meter.count(lane, record);
