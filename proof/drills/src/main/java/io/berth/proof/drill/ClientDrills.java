@@ -1,7 +1,6 @@
 package io.berth.proof.drill;
 
 import io.berth.client.InvocationInfo;
-import io.berth.config.LocalUsers;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.NodeView;
@@ -140,8 +139,6 @@ public final class ClientDrills {
                     final int most = Collections.max(counts);
                     ctx.start(
                             ctx.newCluster()
-                                    // Looking up the user of each stream would stall the drivers.
-                                    .allowedUsers(LocalUsers.ALL)
                                     .workers(1)
                                     .nodeProperty(
                                             "berth.sessions.max",

@@ -1,7 +1,6 @@
 package io.berth.proof.drill;
 
 import io.berth.client.WorkerInfo;
-import io.berth.config.LocalUsers;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
@@ -139,8 +138,6 @@ public final class FleetDrill {
     private static LocalClusterContext clusterFor(final DrillContext ctx, final int workers) {
         final LocalClusterContext cluster =
                 ctx.newCluster()
-                        // Looking up the users of a whole fleet would delay a new leader.
-                        .allowedUsers(LocalUsers.ALL)
                         .workers(0)
                         .frontEnds(FRONT_ENDS)
                         .records(false)
