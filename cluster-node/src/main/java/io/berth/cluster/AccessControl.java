@@ -4,7 +4,7 @@ import io.berth.migration.LevelRule;
 import io.berth.placement.StateMachine;
 import io.berth.placement.message.ClientRequests.Expel;
 import io.berth.placement.message.EgressMessage;
-import io.berth.placement.snapshot.SnapshotSink;
+import io.berth.placement.snapshot.SnapshotSource;
 import io.berth.schemas.protocol.ChangeKeysDecoder;
 import io.berth.schemas.protocol.KeyChange;
 import io.berth.schemas.protocol.KeyPageDecoder;
@@ -259,12 +259,19 @@ final class AccessControl {
     }
 
     /** Writes the keys and the audit log to a snapshot, before the state machine's records. */
-    void save(final SnapshotSink sink) {
-        if (!view.list().grants().isEmpty()) {
-            KeyPages.of(view.list())
-                    .forEach(page -> sink.onRecord(new UnsafeBuffer(page), 0, page.length));
-        }
-        audit.save(sink);
+    SnapshotSource copy() {
+        final AccessList list = view.list();
+        final SnapshotSource keys =
+                sink -> {
+                    if (!list.grants().isEmpty()) {
+                        KeyPages.of(list)
+                                .forEach(
+                                        page ->
+                                                sink.onRecord(
+                                                        new UnsafeBuffer(page), 0, page.length));
+                    }
+                };
+        return keys.andThen(audit.copy());
     }
 
     /** Loads a snapshot record of keys or of the audit log. Returns false for other records. */

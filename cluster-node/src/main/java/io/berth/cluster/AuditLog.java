@@ -1,7 +1,8 @@
 package io.berth.cluster;
 
-import io.berth.placement.snapshot.SnapshotSink;
+import io.berth.placement.snapshot.SnapshotSource;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -68,10 +69,13 @@ public final class AuditLog {
     }
 
     private synchronized List<Kept> copy(final Predicate<String> tenants) {
-        return byTenant.entrySet().stream()
-                .filter(history -> tenants.test(history.getKey()))
-                .flatMap(history -> history.getValue().stream())
-                .toList();
+        final List<Kept> copy = new ArrayList<>();
+        for (final Map.Entry<String, Deque<Kept>> history : byTenant.entrySet()) {
+            if (tenants.test(history.getKey())) {
+                copy.addAll(history.getValue());
+            }
+        }
+        return copy;
     }
 
     synchronized long nextNumber() {
@@ -107,8 +111,8 @@ public final class AuditLog {
         }
     }
 
-    /** Writes the entries as snapshot records. */
-    public void save(final SnapshotSink sink) {
-        copy(tenant -> true).forEach(kept -> AuditRecords.write(kept, sink));
+    SnapshotSource copy() {
+        final List<Kept> all = copy(tenant -> true);
+        return sink -> all.forEach(kept -> AuditRecords.write(kept, sink));
     }
 }

@@ -5,12 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.berth.placement.message.OperatorMessages.AdminResult;
 import io.berth.placement.message.OperatorMessages.CellEpochReply;
 import io.berth.placement.message.OperatorMessages.OperatorMessage;
-import io.berth.placement.snapshot.SnapshotSink;
+import io.berth.placement.snapshot.SnapshotSource;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.OnBehalfOfDecoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.storage.Sha256;
 import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -119,12 +120,18 @@ final class AuditRecorder implements AuditRecords.Reader {
     }
 
     /** Saves the audit log and the actors: a snapshot may separate OnBehalfOf from its change. */
-    void save(final SnapshotSink sink) {
-        log.save(sink);
-        actors.forEach(
-                (sessionId, actor) ->
-                        AuditRecords.writeActor(
-                                sessionId, actor.correlationId(), actor.accessKey(), sink));
+    SnapshotSource copy() {
+        final Map<Long, Actor> copy = new LinkedHashMap<>(actors);
+        return log.copy()
+                .andThen(
+                        sink ->
+                                copy.forEach(
+                                        (sessionId, actor) ->
+                                                AuditRecords.writeActor(
+                                                        sessionId,
+                                                        actor.correlationId(),
+                                                        actor.accessKey(),
+                                                        sink)));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.berth.schemas.snapshot.MessageHeaderDecoder;
 import io.berth.schemas.snapshot.SnapshotEndDecoder;
 import java.util.HashMap;
 import java.util.Map;
+import org.agrona.DirectBuffer;
 
 /**
  * This node's state digests at recent log positions. Every node records the first entry of each
@@ -21,8 +22,7 @@ public final class DigestTrail {
     private int next;
     private long markPosition;
     private long markDigest;
-    private long snapshotPosition;
-    private long snapshotDigest;
+    private volatile Map<String, Long> ofSnapshot = Map.of();
 
     /** Records the rolling digest after an entry, whose cluster time is in nanoseconds. */
     public void onEntry(final long timeNs, final long position, final long rollingDigest) {
@@ -41,27 +41,36 @@ public final class DigestTrail {
 
     /**
      * Wraps a snapshot sink to capture the structural digest from the snapshot's last record, which
-     * saves a second pass over the state.
+     * saves a second pass over the state. Any thread may use the result.
      */
     SnapshotSink watching(final SnapshotSink sink, final long position) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
-        return (buffer, offset, length) -> {
-            sink.onRecord(buffer, offset, length);
-            if (length > MessageHeaderDecoder.ENCODED_LENGTH
-                    && header.wrap(buffer, offset).schemaId() == SnapshotEndDecoder.SCHEMA_ID
-                    && header.templateId() == SnapshotEndDecoder.TEMPLATE_ID) {
-                snapshotPosition = position;
-                snapshotDigest =
-                        new SnapshotEndDecoder()
-                                .wrapAndApplyHeader(buffer, offset, header)
-                                .structuralDigest();
+        return new SnapshotSink() {
+            @Override
+            public void onRecord(final DirectBuffer buffer, final int offset, final int length) {
+                sink.onRecord(buffer, offset, length);
+                if (length > MessageHeaderDecoder.ENCODED_LENGTH
+                        && header.wrap(buffer, offset).schemaId() == SnapshotEndDecoder.SCHEMA_ID
+                        && header.templateId() == SnapshotEndDecoder.TEMPLATE_ID) {
+                    ofSnapshot =
+                            Map.of(
+                                    "snapshot-" + position,
+                                    new SnapshotEndDecoder()
+                                            .wrapAndApplyHeader(buffer, offset, header)
+                                            .structuralDigest());
+                }
+            }
+
+            @Override
+            public void onProgress() {
+                sink.onProgress();
             }
         };
     }
 
     /** Returns the digests, keyed by kind and log position, such as {@code rolling-4096}. */
     public Map<String, Long> copy() {
-        final Map<String, Long> copy = new HashMap<>();
+        final Map<String, Long> copy = new HashMap<>(ofSnapshot);
         for (int i = 0; i < KEPT; i++) {
             if (positions[i] > 0) {
                 copy.put("rolling-" + positions[i], digests[i]);
@@ -70,9 +79,7 @@ public final class DigestTrail {
         if (markPosition > 0) {
             copy.put("structural-" + markPosition, markDigest);
         }
-        if (snapshotPosition > 0) {
-            copy.put("snapshot-" + snapshotPosition, snapshotDigest);
-        }
+
         return copy;
     }
 }

@@ -2,8 +2,6 @@ package io.berth.cluster;
 
 /** The state shared by a node's storage threads and its clustered service. Thread-safe. */
 public final class NodeStorage {
-    /** The number of sandboxes from which a snapshot is long enough to prepare for. */
-    private static final int LARGE_STATE = 10_000;
 
     /** How much free disk space is left. */
     public enum Level {
@@ -23,14 +21,14 @@ public final class NodeStorage {
     public record Backups(long newestS, long intervalS, long failures) {}
 
     private final Durability durability = new Durability();
+    private final SnapshotExchange snapshots = new SnapshotExchange();
     private volatile Backups backups = new Backups(0, 0, 0);
     private volatile String damage;
     private volatile int missingCode;
     private volatile long freeBytes = -1;
     private volatile Level level = Level.AMPLE;
     private volatile boolean fitsSnapshot = true;
-    private volatile boolean hasLargeState;
-    private volatile boolean lacksCpus;
+
     private volatile StoragePolicy policy = StoragePolicy.DEFAULT;
 
     /** Publishes the result of a disk space check. */
@@ -88,22 +86,8 @@ public final class NodeStorage {
         return fitsSnapshot;
     }
 
-    void sandboxes(final int sandboxes) {
-        hasLargeState = sandboxes >= LARGE_STATE;
-    }
-
-    /** Returns whether the state is so large that a snapshot causes a noticeable pause. */
-    public boolean hasLargeState() {
-        return hasLargeState;
-    }
-
-    /** Sets whether the nodes on this host have too few CPUs to write snapshots all at once. */
-    public void lacksCpus(final boolean lacksCpus) {
-        this.lacksCpus = lacksCpus;
-    }
-
-    boolean lacksCpus() {
-        return lacksCpus;
+    public SnapshotExchange snapshots() {
+        return snapshots;
     }
 
     public StoragePolicy policy() {

@@ -7,6 +7,7 @@ import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
+import io.aeron.cluster.service.SnapshotDurationTracker;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.berth.config.HeapUse;
@@ -14,12 +15,14 @@ import io.berth.demand.DemandBoard;
 import io.berth.migration.LevelRule;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.StateMachine;
+import io.berth.placement.snapshot.SnapshotSource;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.view.CallJournal;
 import io.berth.schemas.protocol.DemandDecoder;
 import io.berth.schemas.protocol.SetStoragePolicyDecoder;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -53,7 +56,7 @@ public final class PlacementClusteredService implements ClusteredService {
     private final EntryEffects effects = new EntryEffects();
     private final AccessView accessView;
     private final HeldResponses held;
-    private final SnapshotTurn snapshotTurn = new SnapshotTurn(SystemNanoClock.INSTANCE);
+    private final AtomicLong snapshotsWritten = new AtomicLong();
     private final long startedNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
 
     private Runnable onLoaded = () -> {};
@@ -189,6 +192,7 @@ public final class PlacementClusteredService implements ClusteredService {
         skips.startAt(cluster.logPosition());
         isStarted = true;
         publishProgress();
+        copyState(); // The first copy allocates its tables and loads classes.
         onLoaded.run();
     }
 
@@ -310,6 +314,9 @@ public final class PlacementClusteredService implements ClusteredService {
         } catch (final Throwable failure) {
             throw fatal(failure, "timer " + correlationId);
         }
+        if (correlationId == SnapshotExchange.TIMER_ID) {
+            offerCopy();
+        }
     }
 
     @Override
@@ -326,7 +333,7 @@ public final class PlacementClusteredService implements ClusteredService {
             if (timeUnit != TimeUnit.NANOSECONDS) {
                 throw new ClusterException("cluster time must count nanoseconds, not " + timeUnit);
             }
-            snapshotTurn.onTerm(logSessionId);
+
             leadership.onTerm(leadershipTermId, leaderMemberId, timestamp);
             streams.onNewTerm(leadershipTermId);
             publisher.onNewTerm(leadershipTermId);
@@ -388,8 +395,40 @@ public final class PlacementClusteredService implements ClusteredService {
         }
     }
 
+    /** Takes Aeron's kind of snapshot, during which no entry is applied. */
     @Override
     public void onTakeSnapshot(final ExclusivePublication snapshotPublication) {
+        requireRoomForSnapshot();
+        final long position = cluster.logPosition();
+        withNodeRecords(sink -> heart.saveTo(sink, position))
+                .writeTo(
+                        new SnapshotPublisher(
+                                snapshotPublication,
+                                cluster.idleStrategy(),
+                                SystemNanoClock.INSTANCE));
+    }
+
+    /** Only a follower that still records the previous snapshot has to wait here. */
+    private void offerCopy() {
+        cluster.idleStrategy().reset();
+        while (!storage.snapshots().tryClaim()) {
+            cluster.idleStrategy().idle();
+        }
+        final SnapshotDurationTracker tracker = cluster.context().snapshotDurationTracker();
+        SnapshotCopy copy = null;
+        try {
+            tracker.onSnapshotBegin(System.nanoTime());
+            requireRoomForSnapshot();
+            copy = copyState();
+        } catch (final ClusterException skipped) {
+            cluster.context().countedErrorHandler().onError(skipped);
+        } finally {
+            tracker.onSnapshotEnd(System.nanoTime());
+            storage.snapshots().offer(copy);
+        }
+    }
+
+    private void requireRoomForSnapshot() {
         if (!storage.fitsSnapshot()) {
             // Throwing only discards this snapshot, whereas a full disk would stop the node.
             throw new ClusterException(
@@ -397,19 +436,25 @@ public final class PlacementClusteredService implements ClusteredService {
                             + (storage.freeBytes() >> 20)
                             + " MiB are free on the disk");
         }
-        if (cluster.role() == Cluster.Role.FOLLOWER
-                && storage.lacksCpus()
-                && storage.hasLargeState()) {
-            snapshotTurn.await(
-                    cluster.aeron().countersReader(), cluster.logPosition(), heart.sandboxes());
-        }
-        final SnapshotPublisher sink =
-                new SnapshotPublisher(
-                        snapshotPublication, cluster.idleStrategy(), SystemNanoClock.INSTANCE);
-        access.save(sink);
-        storagePolicy.save(sink);
-        heart.saveTo(window.trail().watching(sink, cluster.logPosition()), cluster.logPosition());
-        counters.increment(ServiceCounters.Kind.SNAPSHOTS_TAKEN);
+    }
+
+    private SnapshotCopy copyState() {
+        return new SnapshotCopy(
+                cluster.logPosition(),
+                cluster.time(),
+                List.copyOf(cluster.clientSessions()),
+                withNodeRecords(heart.copy(cluster.logPosition())));
+    }
+
+    private SnapshotSource withNodeRecords(final SnapshotSource state) {
+        final long position = cluster.logPosition();
+        return access.copy()
+                .andThen(storagePolicy.copy())
+                .andThen(
+                        sink -> {
+                            state.writeTo(window.trail().watching(sink, position));
+                            snapshotsWritten.incrementAndGet();
+                        });
     }
 
     /** Updates counters and serves other threads' queries, without changing the state. */
@@ -423,7 +468,10 @@ public final class PlacementClusteredService implements ClusteredService {
             counters.set(ServiceCounters.Kind.ALLOCATED_BYTES, heapUse.allocatedBytes());
             counters.set(ServiceCounters.Kind.COLLECTIONS, heapUse.collections());
             storage.publish(counters);
-            storage.sandboxes(isStarted ? heart.sandboxes() : 0);
+            counters.set(ServiceCounters.Kind.SNAPSHOTS_TAKEN, snapshotsWritten.get());
+            if (isStarted && storage.snapshots().isFree()) {
+                heart.prepareCopy();
+            }
         }
         return 0;
     }

@@ -15,8 +15,8 @@ import org.agrona.concurrent.NanoClock;
 public final class SnapshotPublisher implements SnapshotSink {
     static final long STALL_TIMEOUT_NS = 30_000_000_000L;
 
-    /** How many bytes may wait for a sleeping archive: a quarter of the smallest window. */
-    private static final int BATCH_BYTES = 128 << 10;
+    /** How many bytes may wait for a sleeping archive, whose thread may have other work. */
+    private static final int BATCH_BYTES = 64 << 10;
 
     private final ExclusivePublication publication;
     private final IdleStrategy idleStrategy;
@@ -36,14 +36,13 @@ public final class SnapshotPublisher implements SnapshotSink {
     @Override
     public void onRecord(final DirectBuffer buffer, final int offset, final int length) {
         long deadlineNs = 0;
-        idleStrategy.reset();
         batchBytes += length;
         if (batchBytes > BATCH_BYTES) {
-            // After a reset, this wakes the archive without blocking. It then records while this
-            // thread encodes, instead of only when the window is full.
+            // The archive then records while this thread encodes, not only when the window is full.
             batchBytes = 0;
-            idleStrategy.idle();
+            onProgress();
         }
+        idleStrategy.reset();
         while (true) {
             final long result = publication.offer(buffer, offset, length);
             if (result > 0) {
@@ -61,5 +60,11 @@ public final class SnapshotPublisher implements SnapshotSink {
             }
             idleStrategy.idle();
         }
+    }
+
+    @Override
+    public void onProgress() {
+        idleStrategy.reset();
+        idleStrategy.idle();
     }
 }

@@ -4,6 +4,7 @@ import io.berth.migration.LevelRule;
 import io.berth.placement.message.OperatorMessages.AdminResult;
 import io.berth.placement.snapshot.SnapshotLoader;
 import io.berth.placement.snapshot.SnapshotSink;
+import io.berth.placement.snapshot.SnapshotSource;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.DescribePolicyDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
@@ -68,8 +69,12 @@ final class StoragePolicyAdapter {
     }
 
     /** Writes a non-default policy to a snapshot, as a SetStoragePolicy message. */
-    void save(final SnapshotSink sink) {
+    SnapshotSource copy() {
         final StoragePolicy policy = storage.policy();
+        return sink -> write(policy, sink);
+    }
+
+    private static void write(final StoragePolicy policy, final SnapshotSink sink) {
         if (!policy.equals(StoragePolicy.DEFAULT)) {
             final UnsafeBuffer buffer =
                     new UnsafeBuffer(

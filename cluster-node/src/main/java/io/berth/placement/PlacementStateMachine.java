@@ -8,12 +8,14 @@ import io.berth.placement.message.IngressMessage;
 import io.berth.placement.snapshot.SnapshotException;
 import io.berth.placement.snapshot.SnapshotLoader;
 import io.berth.placement.snapshot.SnapshotSink;
+import io.berth.placement.snapshot.SnapshotSource;
 import io.berth.placement.state.ClusterSettings;
 import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.PolicySettings;
+import io.berth.placement.state.SpareState;
 import io.berth.placement.state.StateDigest;
 import io.berth.placement.state.StateInvariants;
 import io.berth.placement.state.StateSnapshotLoader;
@@ -42,6 +44,7 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
     private final StateDigest digest = new StateDigest();
     private final LogEntries entries;
     private final PlacementState state;
+    private SpareState spare;
 
     public PlacementStateMachine(final PlacementOutput output) {
         this(output, SimulatedPolicies.NONE);
@@ -111,11 +114,6 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
     @Override
     public boolean held() {
         return core.epochs.isClosed();
-    }
-
-    @Override
-    public int sandboxes() {
-        return state.sandboxes.size();
     }
 
     @Override
@@ -243,8 +241,30 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
 
     @Override
     public void saveTo(final SnapshotSink sink, final long logPosition) {
-        new StateSnapshotWriter(state, sink)
-                .write(logPosition, entries.count(), digest.value(), entries.digestBefore());
+        snapshotOf(state, logPosition).writeTo(sink);
+    }
+
+    @Override
+    public SnapshotSource copy(final long logPosition) {
+        prepareCopy();
+        return snapshotOf(spare.copy(), logPosition);
+    }
+
+    @Override
+    public void prepareCopy() {
+        if (spare == null) {
+            spare = new SpareState(state);
+        }
+        spare.reserve();
+    }
+
+    private SnapshotSource snapshotOf(final PlacementState tables, final long logPosition) {
+        final long count = entries.count();
+        final long rollingDigest = digest.value();
+        final long digestBefore = entries.digestBefore();
+        return sink ->
+                new StateSnapshotWriter(tables, sink)
+                        .write(logPosition, count, rollingDigest, digestBefore);
     }
 
     @Override

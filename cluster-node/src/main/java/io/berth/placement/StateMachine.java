@@ -2,6 +2,7 @@ package io.berth.placement;
 
 import io.berth.placement.snapshot.SnapshotLoader;
 import io.berth.placement.snapshot.SnapshotSink;
+import io.berth.placement.snapshot.SnapshotSource;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.view.CallJournal;
 
@@ -33,11 +34,6 @@ public interface StateMachine {
     /** Returns the {@link FeatureLevel} in force. */
     int featureLevel();
 
-    /** Returns the number of sandboxes, which largely determines how long a snapshot takes. */
-    default int sandboxes() {
-        return 0;
-    }
-
     /** Returns the number of slots held by bookings. */
     int bookingsHeld();
 
@@ -67,6 +63,12 @@ public interface StateMachine {
 
     /** Writes a snapshot as a sequence of whole records, with the log position in its header. */
     void saveTo(SnapshotSink sink, long logPosition);
+
+    /** Copies the state. The result writes what {@link #saveTo} would now, until the next copy. */
+    SnapshotSource copy(long logPosition);
+
+    /** Allocates what the next {@link #copy} needs. The last one must no longer be in use. */
+    default void prepareCopy() {}
 
     /** Returns a snapshot loader. The state machine must not have applied any entry yet. */
     SnapshotLoader loader();

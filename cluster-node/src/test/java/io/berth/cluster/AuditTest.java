@@ -262,9 +262,10 @@ class AuditTest {
 
         List<byte[]> snapshot() {
             final List<byte[]> records = new ArrayList<>();
-            access.save(
-                    (buffer, offset, length) ->
-                            records.add(ReplayedService.copy(buffer, offset, length)));
+            access.copy()
+                    .writeTo(
+                            (buffer, offset, length) ->
+                                    records.add(ReplayedService.copy(buffer, offset, length)));
             return records;
         }
 

@@ -13,6 +13,7 @@ import io.berth.placement.message.OperatorMessages.DigestMarkReply;
 import io.berth.placement.message.OperatorMessages.StatusReply;
 import io.berth.placement.snapshot.SnapshotLoader;
 import io.berth.placement.snapshot.SnapshotSink;
+import io.berth.placement.snapshot.SnapshotSource;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.view.CallJournal;
 import io.berth.schemas.protocol.RejectReason;
@@ -215,15 +216,23 @@ public final class CountingHeart implements StateMachine {
 
     @Override
     public void saveTo(final SnapshotSink sink, final long logPosition) {
-        final UnsafeBuffer record = new UnsafeBuffer(new byte[PADDING_LENGTH]);
-        for (int i = 0; i < PADDING_RECORDS; i++) {
-            record.putInt(0, i);
-            sink.onRecord(record, 0, PADDING_LENGTH);
-        }
-        record.putLong(0, entries);
-        record.putLong(8, undecodable);
-        record.putLong(16, initialised ? 1 : 0);
-        sink.onRecord(record, 0, RECORD_LENGTH);
+        copy(logPosition).writeTo(sink);
+    }
+
+    @Override
+    public SnapshotSource copy(final long logPosition) {
+        final UnsafeBuffer last = new UnsafeBuffer(new byte[RECORD_LENGTH]);
+        last.putLong(0, entries);
+        last.putLong(8, undecodable);
+        last.putLong(16, initialised ? 1 : 0);
+        return sink -> {
+            final UnsafeBuffer record = new UnsafeBuffer(new byte[PADDING_LENGTH]);
+            for (int i = 0; i < PADDING_RECORDS; i++) {
+                record.putInt(0, i);
+                sink.onRecord(record, 0, PADDING_LENGTH);
+            }
+            sink.onRecord(last, 0, RECORD_LENGTH);
+        };
     }
 
     @Override

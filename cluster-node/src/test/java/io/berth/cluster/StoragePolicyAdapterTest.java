@@ -95,11 +95,13 @@ class StoragePolicyAdapterTest {
     @Test
     void shouldBeInTheSnapshotOnlyWhereItIsNotTheDefault() {
         final List<UnsafeBuffer> records = new ArrayList<>();
-        adapter.save((buffer, offset, length) -> records.add(copy(buffer, offset, length)));
+        adapter.copy()
+                .writeTo((buffer, offset, length) -> records.add(copy(buffer, offset, length)));
         assertEquals(List.of(), records, "older nodes load it");
 
         set(POLICY);
-        adapter.save((buffer, offset, length) -> records.add(copy(buffer, offset, length)));
+        adapter.copy()
+                .writeTo((buffer, offset, length) -> records.add(copy(buffer, offset, length)));
         final NodeStorage loaded = new NodeStorage();
         final List<Integer> rest = new ArrayList<>();
         final SnapshotLoader loader = adapter(loaded).before(new Rest(rest));

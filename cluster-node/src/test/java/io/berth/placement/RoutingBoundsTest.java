@@ -161,14 +161,16 @@ class RoutingBoundsTest {
 
         IntStream.range(0, 16).forEach(server -> change(ServerAction.ATTACH, server, ""));
         settle();
-        assertEquals(2 + 16 * 4, flooded.machine.sandboxes());
+        assertEquals(2 + 16 * 4, flooded.machine.state().sandboxes.size());
         change(ServerAction.ATTACH, 0, "/health");
         IntStream.range(0, 16).forEach(server -> change(ServerAction.DETACH, server, ""));
         settle();
 
         assertEquals(
                 List.of(2, 0),
-                List.of(flooded.machine.sandboxes(), flooded.machine.state().servers.size()));
+                List.of(
+                        flooded.machine.state().sandboxes.size(),
+                        flooded.machine.state().servers.size()));
     }
 
     @Test

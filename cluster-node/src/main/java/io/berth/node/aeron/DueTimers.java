@@ -3,8 +3,11 @@ package io.berth.node.aeron;
 import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.TimerService;
 import io.aeron.cluster.TimerServiceSupplier;
+import io.berth.cluster.SnapshotExchange;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.agrona.collections.Long2LongHashMap;
 
@@ -23,10 +26,16 @@ public final class DueTimers implements TimerServiceSupplier {
 
     private final Long2LongHashMap deadlines = new Long2LongHashMap(NONE);
     private IntSupplier afterPoll = () -> 0;
+    private Consumer<BooleanSupplier> snapshots = appender -> {};
 
     /** Sets work that follows each poll of the timers. */
     void afterPoll(final IntSupplier work) {
         afterPoll = work;
+    }
+
+    /** Sets work before each poll, which is given the means to append a snapshot's entry. */
+    void beforePoll(final Consumer<BooleanSupplier> work) {
+        snapshots = work;
     }
 
     @Override
@@ -35,7 +44,8 @@ public final class DueTimers implements TimerServiceSupplier {
         deadlines.clear();
         return new Timers(
                 new PriorityHeapTimerServiceSupplier()
-                        .newInstance(timeUnit, timer -> hasFired(handler, timer)));
+                        .newInstance(timeUnit, timer -> hasFired(handler, timer)),
+                () -> handler.onTimerEvent(SnapshotExchange.TIMER_ID));
     }
 
     private boolean hasFired(final TimerService.TimerHandler handler, final long timer) {
@@ -55,9 +65,11 @@ public final class DueTimers implements TimerServiceSupplier {
 
     private final class Timers implements TimerService {
         private final TimerService timers;
+        private final BooleanSupplier snapshotAppender;
 
-        Timers(final TimerService timers) {
+        Timers(final TimerService timers, final BooleanSupplier snapshotAppender) {
             this.timers = timers;
+            this.snapshotAppender = snapshotAppender;
         }
 
         @Override
@@ -67,13 +79,17 @@ public final class DueTimers implements TimerServiceSupplier {
                     scheduleTimerForCorrelationId(timer, now + LONGEST_DELAY_NS);
                 }
             }
+            snapshots.accept(snapshotAppender);
             return timers.poll(now) + afterPoll.getAsInt();
         }
 
         @Override
         public void scheduleTimerForCorrelationId(final long correlationId, final long deadline) {
-            deadlines.put(correlationId, deadline);
-            timers.scheduleTimerForCorrelationId(correlationId, deadline);
+            // A deposed leader restores the timers of its uncommitted entries.
+            if (correlationId != SnapshotExchange.TIMER_ID) {
+                deadlines.put(correlationId, deadline);
+                timers.scheduleTimerForCorrelationId(correlationId, deadline);
+            }
         }
 
         @Override

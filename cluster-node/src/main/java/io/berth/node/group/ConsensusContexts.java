@@ -1,7 +1,6 @@
 package io.berth.node.group;
 
 import io.aeron.cluster.ConsensusModule;
-import io.berth.node.aeron.DueTimers;
 import io.berth.node.aeron.NominationOrder;
 import io.berth.node.member.FailoverTimings;
 import io.berth.node.member.MemberEndpoints;
@@ -29,7 +28,7 @@ final class ConsensusContexts {
                 .clusterMemberId(configuration.nodeId())
                 .clusterMembers(MemberEndpoints.format(configuration.members()))
                 .epochClock(ProcessClock.INSTANCE)
-                .timerServiceSupplier(ctx.waits() == null ? new DueTimers() : ctx.waits().timers())
+                .timerServiceSupplier(ctx.timers())
                 .ingressChannel("aeron:udp")
                 .egressChannel(egressChannel(configuration))
                 .logChannel("aeron:udp?fc=max|term-length=" + configuration.logTermLength())

@@ -21,8 +21,10 @@ import io.berth.concurrent.BackgroundThread;
 import io.berth.node.access.IngressGuard;
 import io.berth.node.access.SessionAuthenticator;
 import io.berth.node.aeron.ActiveIngress;
+import io.berth.node.aeron.BackgroundSnapshots;
 import io.berth.node.aeron.Candidacy;
 import io.berth.node.aeron.DatedClock;
+import io.berth.node.aeron.DueTimers;
 import io.berth.node.aeron.ElectionPatience;
 import io.berth.node.aeron.NewLeaderGrace;
 import io.berth.node.aeron.NodeClock;
@@ -86,6 +88,8 @@ public class GroupContext extends MemberContext {
     private boolean concluded;
     private NodeWaits waits;
     private ActiveIngress ingress;
+    private DueTimers timers;
+    private BackgroundSnapshots snapshots;
     private SetupRepeater setupRepeater;
     private DriverDirectory driverDirectory;
     private File marksDir;
@@ -242,6 +246,12 @@ public class GroupContext extends MemberContext {
                                 configuration.members().size(),
                                 configuration.profile() == NodeProfile.LOW_LATENCY)
                         : null;
+        timers = waits == null ? new DueTimers() : waits.timers();
+        snapshots =
+                new BackgroundSnapshots(
+                        storage().snapshots(),
+                        timers,
+                        waits == null ? () -> {} : waits.node()::wake);
         setupRepeater = new SetupRepeater(waits == null ? null : waits.node());
         marksDir = configuration.aeronDir().resolve("marks").toFile();
         errorHandler = new NodeErrorHandler(log);
@@ -257,6 +267,14 @@ public class GroupContext extends MemberContext {
     /** Returns the idle strategies of a node with two threads, or null. The runtime closes them. */
     public NodeWaits waits() {
         return waits;
+    }
+
+    DueTimers timers() {
+        return timers;
+    }
+
+    BackgroundSnapshots snapshots() {
+        return snapshots;
     }
 
     /** Returns the repeater, which must be polled on the media driver's sender thread. */
@@ -305,7 +323,11 @@ public class GroupContext extends MemberContext {
                 new TruncationGuard(
                         () -> consensus.commitPositionCounter().get(),
                         position -> integrity.onTruncation(position),
-                        restartHook,
+                        () -> {
+                            // The state may contain entries that the log has lost.
+                            snapshots.abandon();
+                            restartHook.run();
+                        },
                         log);
         if (!hasClients()) {
             consensus.isIpcIngressAllowed(true);
@@ -344,6 +366,9 @@ public class GroupContext extends MemberContext {
             ingress = new ActiveIngress(waits.streams());
             ingress.install(module, waits.timers());
         }
+        if (hasClients()) {
+            snapshots.install(module);
+        }
         grace.install(module);
         candidacy.install(module);
         mover.install(module);
@@ -354,6 +379,7 @@ public class GroupContext extends MemberContext {
         candidacy.afterCycle(nowNs);
         stepDown.afterCycle(nowNs);
         mover.afterCycle();
+        snapshots.afterCycle();
         if (ingress != null) {
             ingress.afterCycle();
         }

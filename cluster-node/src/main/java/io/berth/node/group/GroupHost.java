@@ -88,7 +88,13 @@ public final class GroupHost implements AutoCloseable {
     public void close() {
         CloseHelper.quietCloseAll(watches);
         CloseHelper.quietCloseAll(
-                handover, watchdog, storageKeeper, backupKeeper, keepers, ctx.integrity());
+                handover,
+                watchdog,
+                storageKeeper,
+                backupKeeper,
+                keepers,
+                ctx.integrity(),
+                ctx.snapshots());
         runtime.close();
         driverDirectory.close();
     }

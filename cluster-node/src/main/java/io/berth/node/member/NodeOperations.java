@@ -6,6 +6,8 @@ import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.berth.cluster.ServiceCounters;
+import io.berth.cluster.SnapshotExchange;
+import io.berth.cluster.SnapshotToggle;
 import java.io.File;
 import java.io.IOException;
 import java.nio.MappedByteBuffer;
@@ -85,7 +87,7 @@ public final class NodeOperations implements AutoCloseable {
 
     /**
      * Requests a snapshot on all nodes, which works only on the leader. Returns false if the node
-     * has no control toggle or another request is pending.
+     * does not lead or another snapshot is under way.
      */
     public static boolean requestSnapshot(final Path aeronDir) {
         try (NodeOperations operations = open(aeronDir)) {
@@ -94,6 +96,11 @@ public final class NodeOperations implements AutoCloseable {
     }
 
     public boolean requestSnapshot() {
+        if (counter(ServiceCounters.Kind.FEATURE_LEVEL) >= SnapshotExchange.LEVEL
+                && value(SnapshotToggle.TYPE_ID, NOT_KNOWN) != NOT_KNOWN) {
+            return new AtomicCounter(counters.valuesBuffer(), idByType.get(SnapshotToggle.TYPE_ID))
+                    .compareAndSet(SnapshotToggle.READY, SnapshotToggle.REQUESTED);
+        }
         final AtomicCounter toggle = ClusterControl.findControlToggle(counters, CLUSTER_ID);
         return toggle != null && ClusterControl.ToggleState.SNAPSHOT.toggle(toggle);
     }

@@ -4,20 +4,24 @@ import io.aeron.Aeron;
 import io.aeron.CommonContext;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ArchiveException;
-import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.berth.code.FileTrees;
+import io.berth.concurrent.Await;
 import io.berth.storage.DurableFiles;
 import io.berth.transport.DriverSetup;
+import java.io.File;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
 
 /**
  * Lists and purges a running node's log and snapshots through its archive. Works from any process
@@ -28,6 +32,8 @@ public final class NodeLog implements AutoCloseable {
     public static final int KEPT_SNAPSHOTS = 2;
 
     private static final int SERVICE_ID = 0;
+    private static final int MOST_HELD = 256;
+    private static final Duration DELETION_LIMIT = Duration.ofSeconds(1);
     private static final long ANSWER_LIMIT_NS = TimeUnit.SECONDS.toNanos(5);
 
     /** A response stream id that differs from the one the consensus module uses. */
@@ -101,14 +107,46 @@ public final class NodeLog implements AutoCloseable {
      */
     public Purged purge(final long position) {
         syncKeptSnapshots();
-        final long snapshots = purgeSnapshots();
-        purgeCheckpoints();
-        return new Purged(purgeSegments(position), snapshots);
+        final List<FileChannel> held = holdSegments();
+        try {
+            final long snapshots = purgeSnapshots();
+            purgeCheckpoints();
+            return new Purged(purgeSegments(position), snapshots);
+        } finally {
+            Await.until(DELETION_LIMIT, () -> archiveFiles(".del").isEmpty());
+            CloseHelper.quietCloseAll(held);
+        }
+    }
+
+    /**
+     * Opens the segment files. Freeing a deleted file takes milliseconds, which this thread then
+     * spends when it closes them, instead of the archive's, for which calls wait.
+     */
+    private List<FileChannel> holdSegments() {
+        final List<FileChannel> held = new ArrayList<>();
+        for (final File file : archiveFiles(".rec").stream().limit(MOST_HELD).toList()) {
+            try {
+                held.add(FileChannel.open(file.toPath()));
+            } catch (final IOException purgedMeanwhile) {
+                // The purge works without it.
+            }
+        }
+        return held;
+    }
+
+    private List<File> archiveFiles(final String suffix) {
+        final File[] files =
+                clusterDir
+                        .resolveSibling("archive")
+                        .toFile()
+                        .listFiles((dir, name) -> name.endsWith(suffix));
+        return files == null ? List.of() : List.of(files);
     }
 
     /** Syncs the kept snapshots, which must be durable before the data they replace is purged. */
     private void syncKeptSnapshots() {
         try {
+            DurableFiles.sync(clusterDir.resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
             DurableFiles.syncTree(clusterDir.resolveSibling("archive"));
         } catch (final NoSuchFileException purgedMeanwhile) {
             // A concurrent purge deleted a file, so it has already synced the snapshots.
@@ -129,10 +167,7 @@ public final class NodeLog implements AutoCloseable {
     }
 
     private long purgeSegments(final long position) {
-        final long recordingId;
-        try (RecordingLog log = new RecordingLog(clusterDir.toFile(), false)) {
-            recordingId = log.findLastTermRecordingId();
-        }
+        final long recordingId = logRecordingId();
         final Recording found = recording(recordingId);
         if (found == null) {
             throw new IllegalStateException("the archive has no recording of the log");
@@ -154,40 +189,37 @@ public final class NodeLog implements AutoCloseable {
         }
     }
 
-    /**
-     * Purges old snapshots' recordings. Their entries stay in recording.log and number thousands
-     * per year, so the search goes backwards and stops at the first purged recording.
-     */
+    /** Purges the recordings of old snapshots, and of those that a crash has left incomplete. */
     private long purgeSnapshots() {
-        final List<Long> old = new ArrayList<>();
-        for (final long recordingId : oldSnapshots(clusterDir)) {
-            if (recording(recordingId) == null) {
-                break;
-            }
-            old.add(recordingId);
-        }
-        Collections.reverse(old);
-        return old.stream().filter(this::purgeRecording).count();
+        final long firstKept = firstKeptRecording(clusterDir);
+        final long log = logRecordingId();
+        return recordings(0, Integer.MAX_VALUE).stream()
+                .map(Recording::id)
+                .filter(id -> id < firstKept && id != log)
+                .filter(this::purgeRecording)
+                .count();
     }
 
     /**
-     * Returns the recordings of snapshots older than the kept ones, newest first. Comparing
-     * positions protects a snapshot that is still being recorded.
+     * Returns the lowest recording ID of the kept snapshots, or 0 if there are none. IDs increase,
+     * so a snapshot that is still being recorded has higher ones.
      */
-    static List<Long> oldSnapshots(final Path clusterDir) {
+    static long firstKeptRecording(final Path clusterDir) {
         final List<Long> kept = snapshots(clusterDir).stream().limit(KEPT_SNAPSHOTS).toList();
-        final long oldestKept = kept.isEmpty() ? 0 : kept.get(kept.size() - 1);
-        final List<Long> old = new ArrayList<>();
-        for (final RecordingLog.Entry entry : entries(clusterDir)) {
-            if (entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT
-                    && (entry.serviceId == SERVICE_ID
-                            || entry.serviceId == ConsensusModule.Configuration.SERVICE_ID)
-                    && entry.logPosition < oldestKept) {
-                old.add(entry.recordingId);
-            }
+        return entries(clusterDir).stream()
+                .filter(
+                        entry ->
+                                entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT
+                                        && kept.contains(entry.logPosition))
+                .mapToLong(entry -> entry.recordingId)
+                .min()
+                .orElse(0);
+    }
+
+    private long logRecordingId() {
+        try (RecordingLog log = new RecordingLog(clusterDir.toFile(), false)) {
+            return log.findLastTermRecordingId();
         }
-        Collections.reverse(old);
-        return old;
     }
 
     /** Returns false if a concurrent purge has already deleted the recording. */
@@ -209,13 +241,22 @@ public final class NodeLog implements AutoCloseable {
         }
     }
 
-    private record Recording(long startPosition, long length, int termLength, int segmentLength) {}
+    private record Recording(
+            long id, long startPosition, long length, int termLength, int segmentLength) {}
 
     /** Returns the recording with this id, or null if the archive has none. */
     private Recording recording(final long recordingId) {
-        final Recording[] found = new Recording[1];
-        archive.listRecording(
-                recordingId,
+        return recordings(recordingId, 1).stream()
+                .filter(first -> first.id == recordingId)
+                .findAny()
+                .orElse(null);
+    }
+
+    private List<Recording> recordings(final long fromId, final int most) {
+        final List<Recording> found = new ArrayList<>();
+        archive.listRecordings(
+                fromId,
+                most,
                 (controlSessionId,
                         correlationId,
                         id,
@@ -232,13 +273,14 @@ public final class NodeLog implements AutoCloseable {
                         strippedChannel,
                         originalChannel,
                         sourceIdentity) ->
-                        found[0] =
+                        found.add(
                                 new Recording(
+                                        id,
                                         startPosition,
                                         Math.max(0, stopPosition - startPosition),
                                         termBufferLength,
-                                        segmentFileLength));
-        return found[0];
+                                        segmentFileLength)));
+        return found;
     }
 
     @Override

@@ -42,7 +42,6 @@ public final class StorageKeeper implements AutoCloseable {
     private long askAgainNs;
     private long purgedTo = -1;
     private long purgeAgainNs;
-    private boolean isWarm;
 
     private StorageKeeper(final MemberContext ctx) {
         this.ctx = ctx;
@@ -55,11 +54,7 @@ public final class StorageKeeper implements AutoCloseable {
                         configuration.archiveSegmentLength(),
                         nodesOnHost(configuration));
         news = new StorageNews(rules);
-        ctx.storage()
-                .lacksCpus(
-                        lacksCpus(
-                                nodesOnHost(configuration),
-                                Runtime.getRuntime().availableProcessors()));
+
         thread =
                 new BackgroundThread("berth-storage-" + configuration.nodeId(), JOIN_MS, this::run);
     }
@@ -80,11 +75,6 @@ public final class StorageKeeper implements AutoCloseable {
                 configuration.members().stream()
                         .filter(member -> MemberEndpoints.host(member.archive()).equals(host))
                         .count();
-    }
-
-    /** A node needs two CPUs for a snapshot: one encodes it and the other records it. */
-    private static boolean lacksCpus(final int nodesOnHost, final int cpus) {
-        return nodesOnHost > 1 && cpus < 2 * nodesOnHost;
     }
 
     private void run() {
@@ -116,10 +106,7 @@ public final class StorageKeeper implements AutoCloseable {
             leads = false;
             return;
         }
-        if (!isWarm && ctx.storage().hasLargeState()) {
-            isWarm = true;
-            SnapshotWarmUp.run(ctx.access().view().audit());
-        }
+
         if (status.snapshots() != snapshotCount) {
             snapshotAtNs = snapshotCount < 0 ? snapshotAtNs : nowNs;
             snapshotCount = status.snapshots();

@@ -7,4 +7,7 @@ import org.agrona.DirectBuffer;
 public interface SnapshotSink {
     /** The bytes are valid during the call only. */
     void onRecord(DirectBuffer buffer, int offset, int length);
+
+    /** Marks a moment in long work without records, at which a background writer may rest. */
+    default void onProgress() {}
 }

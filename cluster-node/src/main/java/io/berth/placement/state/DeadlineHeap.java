@@ -73,7 +73,7 @@ public final class DeadlineHeap {
         final long before = table.get(owner, column);
         table.set(owner, column, deadlineNs);
         if (before == NEVER) {
-            ensure();
+            ensure(size);
             size++;
             siftUp(size - 1, deadlineNs, owner);
         } else if (deadlineNs < before) {
@@ -194,10 +194,29 @@ public final class DeadlineHeap {
             return false;
         }
         table.set(owner, column, deadlineNs);
-        ensure();
+        ensure(size);
         put(size, key, owner);
         size++;
         return true;
+    }
+
+    /** Makes room for the entries of another heap. */
+    void reserveFor(final DeadlineHeap original) {
+        for (int first = 0; first < original.size; first += CHUNK_MASK + 1) {
+            ensure(Math.min(first + CHUNK_MASK, original.size - 1));
+        }
+    }
+
+    /** Overwrites the entries with those of another heap, but not the table's rows. */
+    void copyFrom(final DeadlineHeap original) {
+        reserveFor(original);
+        size = original.size;
+        for (int first = 0; first < size; first += CHUNK_MASK + 1) {
+            final int chunk = first >> CHUNK_BITS;
+            final int count = Math.min(CHUNK_MASK + 1, size - first);
+            System.arraycopy(original.keys[chunk], 0, keys[chunk], 0, count);
+            System.arraycopy(original.owners[chunk], 0, owners[chunk], 0, count);
+        }
     }
 
     /** Returns an order-independent hash of keys and indices. The rows hold the deadlines. */
@@ -211,9 +230,9 @@ public final class DeadlineHeap {
 
     // ---- growing
 
-    /** Ensures capacity for one more entry. */
-    private void ensure() {
-        final int chunk = size >> CHUNK_BITS;
+    /** Ensures that this position exists. The chunks before its own must exist. */
+    private void ensure(final int at) {
+        final int chunk = at >> CHUNK_BITS;
         if (chunk >= keys.length) {
             keys = Arrays.copyOf(keys, chunk * 2);
             owners = Arrays.copyOf(owners, chunk * 2);
@@ -221,9 +240,9 @@ public final class DeadlineHeap {
         if (keys[chunk] == null) {
             keys[chunk] = new long[CHUNK_MASK + 1];
             owners[chunk] = new int[CHUNK_MASK + 1];
-        } else if (size >= keys[0].length && chunk == 0) {
-            keys[0] = Arrays.copyOf(keys[0], size * 2);
-            owners[0] = Arrays.copyOf(owners[0], size * 2);
+        } else if (at >= keys[0].length && chunk == 0) {
+            keys[0] = Arrays.copyOf(keys[0], Integer.highestOneBit(at) << 1);
+            owners[0] = Arrays.copyOf(owners[0], keys[0].length);
         }
     }
 }

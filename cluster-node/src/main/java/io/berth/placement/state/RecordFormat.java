@@ -165,9 +165,9 @@ final class RecordFormat {
     }
 
     /**
-     * Encodes a row and returns the offset after it. No calls are placed during a snapshot, so this
-     * checks the bounds once and writes every field as eight bytes, whose excess the next field
-     * overwrites. The buffer therefore needs eight spare bytes after the row.
+     * Encodes a row and returns the offset after it. To be quick, this checks the bounds once and
+     * writes every field as eight bytes, whose excess the next field overwrites. The buffer
+     * therefore needs eight spare bytes after the row.
      */
     int write(final RecordTable table, final int index, final UnsafeBuffer to, final int at) {
         Objects.checkFromIndexSize(at, blockLength + Long.BYTES, to.capacity());

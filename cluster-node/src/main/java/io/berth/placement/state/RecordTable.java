@@ -346,10 +346,38 @@ public class RecordTable {
         }
     }
 
+    /** Makes room for the rows of a table of the same type. */
+    final void reserveFor(final RecordTable original) {
+        for (int first = 0; first < original.highWater; first += CHUNK_MASK + 1) {
+            ensureRow(Math.min(first + CHUNK_MASK, original.highWater - 1));
+        }
+        for (int i = 0; i < texts.length; i++) {
+            if (texts[i].length < original.texts[i].length) {
+                texts[i] = new String[original.texts[i].length];
+            }
+        }
+    }
+
+    /** Overwrites this table with one of the same type. */
+    final void copyFrom(final RecordTable original) {
+        reserveFor(original);
+        capacity = original.capacity;
+        highWater = original.highWater;
+        freeHead = original.freeHead;
+        size = original.size;
+        for (int first = 0; first < highWater; first += CHUNK_MASK + 1) {
+            final int rows = Math.min(CHUNK_MASK + 1, highWater - first);
+            System.arraycopy(original.chunkOf(first), 0, chunkOf(first), 0, rows * words);
+        }
+        for (int i = 0; i < texts.length; i++) {
+            System.arraycopy(original.texts[i], 0, texts[i], 0, original.texts[i].length);
+        }
+    }
+
     // ---- digest
 
     /** Digests everything that can affect a decision, in index order and then free-list order. */
-    final void digest(final StateDigest digest) {
+    final void digest(final StateDigest digest, final Runnable progress) {
         digest.add(capacity);
         digest.add(highWater);
         digest.add(size);
@@ -358,6 +386,9 @@ public class RecordTable {
                 digestRecord(index, digest);
             } else {
                 digest.add(head(index));
+            }
+            if ((index & CHUNK_MASK) == CHUNK_MASK) {
+                progress.run();
             }
         }
         for (int index = freeHead; index != NONE; index = nextFree(index)) {

@@ -204,6 +204,13 @@ public final class Slots {
         return sandboxes.isLive(index) && sandboxes.isShared(index) ? held(index) : 0;
     }
 
+    void copyFrom(final Slots original) {
+        tokens.clear();
+        tokens.putAll(original.tokens);
+        holders.clear();
+        holders.putAll(original.holders);
+    }
+
     void digest(final int sandbox, final StateDigest digest) {
         if (sandboxes.isShared(sandbox)) {
             for (int slot = first(sandbox); slot != NONE; slot = next(slot)) {

@@ -128,7 +128,7 @@ public final class StateSnapshotWriter {
         final SnapshotEndEncoder end =
                 new SnapshotEndEncoder().wrapAndApplyHeader(buffer, 0, header);
         end.records(records)
-                .structuralDigest(StructuralDigest.of(state))
+                .structuralDigest(StructuralDigest.of(state, sink::onProgress))
                 .recordsDigest(recordsDigest.value());
         sink.onRecord(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + end.encodedLength());
     }

@@ -10,16 +10,21 @@ public final class StructuralDigest {
     private StructuralDigest() {}
 
     public static long of(final PlacementState state) {
+        return of(state, () -> {});
+    }
+
+    /** Runs {@code progress} after every few thousand rows. */
+    static long of(final PlacementState state, final Runnable progress) {
         final StateDigest digest = new StateDigest();
         if (state.level.has(LevelRule.RECORDED_LEVEL)) {
             digest.add(state.level.inForce());
-            state.laterTablesInForce().forEach(table -> table.digest(digest));
+            state.laterTablesInForce().forEach(table -> table.digest(digest, progress));
         }
         SettingsColumns.add(digest, state.settings);
         SettingsColumns.add(digest, state.policy);
         state.labels.digest(digest);
         state.cell.digestRecord(PlacementState.CELL, digest);
-        state.tables.forEach(table -> table.digest(digest));
+        state.tables.forEach(table -> table.digest(digest, progress));
         addRequestSlots(state, digest);
         state.deadlines.digest(digest);
         return digest.value();

@@ -27,6 +27,6 @@ class NodeLogTest {
         }
 
         assertEquals(List.of(3_000L, 2_000L, 1_000L), NodeLog.snapshots(dir));
-        assertEquals(List.of(11L, 10L), NodeLog.oldSnapshots(dir));
+        assertEquals(20, NodeLog.firstKeptRecording(dir));
     }
 }

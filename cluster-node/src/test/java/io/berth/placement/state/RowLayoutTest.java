@@ -161,7 +161,7 @@ class RowLayoutTest {
 
     private static long digest(final RecordTable table) {
         final StateDigest digest = new StateDigest();
-        table.digest(digest);
+        table.digest(digest, () -> {});
         return digest.value();
     }
 

@@ -56,6 +56,8 @@ public enum AeronMember {
     CONSENSUS_ADAPTER(CONSENSUS, Owners.AGENT, "ConsensusAdapter consensusAdapter"),
     INGRESS_ENDPOINTS(CONSENSUS, Owners.AGENT, "String ingressEndpoints"),
     LOG_PUBLISHER(CONSENSUS, Owners.AGENT, "LogPublisher logPublisher"),
+    SESSION_MANAGER(CONSENSUS, Owners.AGENT, "SessionManager sessionManager"),
+    NEXT_SESSION_ID(CONSENSUS, "cluster.SessionManager", "long nextCommittedSessionId"),
     ENTER_ELECTION(CONSENSUS, Owners.AGENT, "void enterElection", boolean.class, String.class),
     INGRESS_ASSEMBLER(
             CONSENSUS,

@@ -5,6 +5,7 @@ import io.aeron.CncFileDescriptor;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
+import io.berth.cluster.SnapshotToggle;
 import io.berth.ops.local.CounterFile;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.NodeView;
@@ -28,7 +29,8 @@ public final class NodeProbe implements AutoCloseable {
         AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID,
         AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID,
         AeronCounters.CLUSTER_CONSENSUS_MODULE_STATE_TYPE_ID,
-        AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID
+        AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID,
+        SnapshotToggle.TYPE_ID
     };
 
     private final LocalProcess process;
@@ -75,7 +77,8 @@ public final class NodeProbe implements AutoCloseable {
     }
 
     boolean isTakingSnapshot() {
-        return values[4] == ConsensusModule.State.SNAPSHOT.code();
+        return values[4] == ConsensusModule.State.SNAPSHOT.code()
+                || values[6] == SnapshotToggle.BUSY;
     }
 
     long snapshots() {
