@@ -60,6 +60,7 @@ public final class LocalUsers {
 
     private final boolean isOwnerOnly;
     private final Queue<Question> questions = new ConcurrentLinkedQueue<>();
+    private final Queue<Question> datagramQuestions = new ConcurrentLinkedQueue<>();
     private final Executor reader = BackgroundThread.onDemand("berth-local-users");
 
     /** Java's clients are in tcp6 and most others in tcp. Only the reader's thread uses this. */
@@ -170,10 +171,7 @@ public final class LocalUsers {
 
     /** Reading a list takes milliseconds, so one pass serves all connections that wait. */
     private void answerAll() {
-        final List<Question> open = new ArrayList<>();
-        for (Question next = questions.poll(); next != null; next = questions.poll()) {
-            open.add(next);
-        }
+        final List<Question> open = takeAll(questions);
         try {
             final boolean startsWithIpv6 = wasLastInIpv6;
             for (int i = 0; i < 2 * PASSES && !open.isEmpty(); i++) {
@@ -185,8 +183,7 @@ public final class LocalUsers {
     }
 
     private void answer(final List<Question> open, final boolean isIpv6) {
-        final Set<Integer> ports =
-                open.stream().map(one -> one.peer.getPort()).collect(Collectors.toSet());
+        final Set<Integer> ports = portsOf(open);
         for (final SocketTable.Entry socket :
                 SocketTable.read(tables.resolve(isIpv6 ? "tcp6" : "tcp"), ports::contains)) {
             for (final Question question : open) {
@@ -199,18 +196,46 @@ public final class LocalUsers {
         open.removeIf(question -> question.answer.isDone());
     }
 
-    /** Returns whether a datagram to this address reaches an admitted user, and nobody else. */
-    public boolean receivesAt(final InetSocketAddress address) {
+    /**
+     * Decides, on another thread, whether a datagram to this address reaches an admitted user, and
+     * nobody else.
+     */
+    public CompletableFuture<Boolean> receivesAt(final InetSocketAddress address) {
         if (admitted == null) {
-            return true;
+            return CompletableFuture.completedFuture(true);
         }
+        final Question question = new Question(null, address, new CompletableFuture<>());
+        datagramQuestions.add(question);
+        reader.execute(this::answerAllOfDatagrams);
+        return question.answer;
+    }
+
+    private void answerAllOfDatagrams() {
+        final List<Question> open = takeAll(datagramQuestions);
+        if (open.isEmpty()) {
+            return;
+        }
+        try {
+            final Set<Integer> ports = portsOf(open);
+            final List<SocketTable.Entry> sockets =
+                    Stream.of("udp", "udp6")
+                            .flatMap(
+                                    table ->
+                                            SocketTable.read(tables.resolve(table), ports::contains)
+                                                    .stream())
+                            .toList();
+            open.forEach(
+                    question -> question.answer.complete(isOnlyAdmitted(sockets, question.peer)));
+        } finally {
+            open.forEach(unknown -> unknown.answer.complete(false));
+        }
+    }
+
+    private boolean isOnlyAdmitted(
+            final List<SocketTable.Entry> sockets, final InetSocketAddress address) {
         final List<Long> users =
-                Stream.of("udp", "udp6")
-                        .map(tables::resolve)
-                        .flatMap(
-                                table ->
-                                        SocketTable.read(table, port -> port == address.getPort())
-                                                .stream())
+                sockets.stream()
+                        .filter(socket -> socket.local().getPort() == address.getPort())
                         .filter(
                                 socket ->
                                         socket.local().equals(address)
@@ -219,5 +244,17 @@ public final class LocalUsers {
                         .map(SocketTable.Entry::user)
                         .toList();
         return !users.isEmpty() && admitted.containsAll(users);
+    }
+
+    private static List<Question> takeAll(final Queue<Question> queue) {
+        final List<Question> open = new ArrayList<>();
+        for (Question next = queue.poll(); next != null; next = queue.poll()) {
+            open.add(next);
+        }
+        return open;
+    }
+
+    private static Set<Integer> portsOf(final List<Question> open) {
+        return open.stream().map(one -> one.peer.getPort()).collect(Collectors.toSet());
     }
 }

@@ -53,14 +53,14 @@ class LocalUsersTest {
 
     @Test
     void shouldSendDatagramsOnlyWhereNoOtherUserReceivesThem() throws IOException {
-        assertFalse(users().receivesAt(PEER));
+        assertFalse(users().receivesAt(PEER).join());
 
         write("udp", row("00000000:A000", "00000000:0000", 1000, 77));
-        assertTrue(users().receivesAt(PEER));
-        assertFalse(users().receivesAt(new InetSocketAddress("192.0.2.1", PEER.getPort())));
+        assertTrue(users().receivesAt(PEER).join());
+        assertFalse(users().receivesAt(new InetSocketAddress("192.0.2.1", PEER.getPort())).join());
 
         write("udp6", row(MAPPED + ":A000", MAPPED + ":2328", 1001, 78));
-        assertFalse(users().receivesAt(PEER));
+        assertFalse(users().receivesAt(PEER).join());
     }
 
     @Test

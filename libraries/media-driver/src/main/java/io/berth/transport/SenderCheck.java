@@ -8,7 +8,8 @@ import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -26,13 +27,15 @@ final class SenderCheck {
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    private final Predicate<InetSocketAddress> isAdmitted;
+    private final Function<InetSocketAddress, CompletableFuture<Boolean>> isAdmitted;
     private final Endpoint endpoint;
-    private final Map<Long, Opening> waiting = new LinkedHashMap<>();
+    private final Map<Long, Held> waiting = new LinkedHashMap<>();
     private final RttMeasurementFlyweight response = new RttMeasurementFlyweight();
 
     /** A SETUP frame, with its source and the index of the transport that has received it. */
     record Opening(SetupFlyweight frame, InetSocketAddress source, int transportIndex) {}
+
+    private record Held(Opening opening, CompletableFuture<Boolean> isAdmitted) {}
 
     /** The channel endpoint that is guarded. */
     interface Endpoint {
@@ -42,7 +45,9 @@ final class SenderCheck {
         void open(Opening opening);
     }
 
-    SenderCheck(final Predicate<InetSocketAddress> isAdmitted, final Endpoint endpoint) {
+    SenderCheck(
+            final Function<InetSocketAddress, CompletableFuture<Boolean>> isAdmitted,
+            final Endpoint endpoint) {
         this.isAdmitted = isAdmitted;
         this.endpoint = endpoint;
     }
@@ -52,9 +57,7 @@ final class SenderCheck {
             final UnsafeBuffer datagram, final InetSocketAddress source, final int transportIndex) {
         final int type = FrameDescriptor.frameType(datagram, 0);
         if (type == HeaderFlyweight.HDR_TYPE_SETUP) {
-            if (isAdmitted.test(source)) {
-                hold(datagram, source, transportIndex);
-            }
+            hold(datagram, source, transportIndex);
             return false;
         }
         return type != HeaderFlyweight.HDR_TYPE_RTTM || !release(datagram);
@@ -70,15 +73,16 @@ final class SenderCheck {
         frame.putBytes(0, datagram, 0, SetupFlyweight.HEADER_LENGTH);
         final Opening opening = new Opening(frame, source, transportIndex);
         final long number = RANDOM.nextLong();
-        waiting.put(number, opening);
+        // The look-up takes milliseconds. Begun now, one serves all the streams that open together.
+        waiting.put(number, new Held(opening, isAdmitted.apply(source)));
         endpoint.challenge(opening, number);
     }
 
     private boolean release(final UnsafeBuffer datagram) {
         response.wrap(datagram);
-        final Opening proven = waiting.remove(response.echoTimestampNs());
-        if (proven != null) {
-            endpoint.open(proven);
+        final Held proven = waiting.remove(response.echoTimestampNs());
+        if (proven != null && proven.isAdmitted.join()) {
+            endpoint.open(proven.opening);
         }
         return proven != null;
     }

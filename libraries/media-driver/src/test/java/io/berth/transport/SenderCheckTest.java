@@ -12,13 +12,16 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class SenderCheckTest implements SenderCheck.Endpoint {
     private static final InetSocketAddress OWNER = new InetSocketAddress("127.0.0.1", 40_000);
     private static final InetSocketAddress STRANGER = new InetSocketAddress("127.0.0.1", 40_001);
 
-    private final SenderCheck check = new SenderCheck(OWNER::equals, this);
+    private final SenderCheck check =
+            new SenderCheck(
+                    source -> CompletableFuture.completedFuture(OWNER.equals(source)), this);
     private final List<Long> challenges = new ArrayList<>();
     private final List<Integer> opened = new ArrayList<>();
 
@@ -36,8 +39,23 @@ class SenderCheckTest implements SenderCheck.Endpoint {
     void shouldIgnoreTheStreamOfAnotherUser() {
         assertFalse(check.passes(setup(7), STRANGER, 0));
 
-        assertEquals(List.of(), challenges);
+        assertFalse(check.passes(response(challenges.get(0)), STRANGER, 0));
+
         assertEquals(List.of(), opened);
+    }
+
+    @Test
+    void shouldChallengeManyStreamsWhileTheirOwnersAreLookedUp() {
+        final CompletableFuture<Boolean> lookUp = new CompletableFuture<>();
+        final SenderCheck slow = new SenderCheck(source -> lookUp, this);
+        for (int session = 0; session < 250; session++) {
+            slow.passes(setup(session), OWNER, 0);
+        }
+
+        lookUp.complete(true);
+        challenges.forEach(number -> slow.passes(response(number), OWNER, 0));
+
+        assertEquals(250, opened.size());
     }
 
     @Test
