@@ -100,7 +100,7 @@ class NodeWithStateMachineTest {
     /**
      * Marks the log and waits until every node has published the mark; then all must say the same.
      */
-    private static void awaitEqualDigests(final TestCluster cell, final TestClient client) {
+    static void awaitEqualDigests(final TestCluster cell, final TestClient client) {
         final int from = client.templates.size();
         client.sendMarkDigest();
         client.awaitAnswer(DigestMarkDecoder.TEMPLATE_ID, from);

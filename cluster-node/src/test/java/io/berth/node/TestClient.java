@@ -117,6 +117,10 @@ public final class TestClient implements AutoCloseable, EgressListener {
         }
     }
 
+    long sessionId() {
+        return cluster.clusterSessionId();
+    }
+
     public void sendHello() {
         final ClientHelloEncoder hello = new ClientHelloEncoder();
         hello.wrapAndApplyHeader(buffer, 0, header)

@@ -19,6 +19,7 @@ final class Mutants {
                         TransferMutants.all(),
                         SharingMutants.all(),
                         VersionMutants.all(),
+                        SnapshotMutants.all(),
                         LoadMutants.all(),
                         CpuWaitMutants.all(),
                         DemandMutants.all(),
