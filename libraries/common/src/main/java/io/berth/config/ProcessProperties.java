@@ -331,10 +331,9 @@ public final class ProcessProperties {
         }
         for (final String name : new TreeSet<>(environment.keySet())) {
             // Many BERTH_ variables are for other processes, so warn only about near misses.
-            final String near = SettingText.nearest(name, known);
-            if (name.startsWith(OUR_ENVIRONMENT)
-                    && near != null
-                    && !name.equals(environmentName(near))) {
+            final String near =
+                    name.startsWith(OUR_ENVIRONMENT) ? SettingText.nearest(name, known) : null;
+            if (near != null && !name.equals(environmentName(near))) {
                 warnings.add(
                         "environment "
                                 + name
