@@ -17,12 +17,12 @@ archive_cache() {
   printf '%s' "${XDG_CACHE_HOME:-${HOME:-/nowhere}/.cache}/berth/${1//[^[:alnum:]]/-}"
 }
 
-# Prints where local clusters keep their archive for the Java in $1 and the libraries in $2, after
+# Prints where clusters keep their archive named $3 for the Java in $1 and the libraries in $2, after
 # deleting one that is out of date. The clusters make it themselves.
 cluster_archive() {
   local java_home=$1 lib=$2 dir=$2 archive
   [[ -w "$dir" ]] || dir=$(archive_cache "$lib")
-  archive=$dir/cluster${java_home//[^[:alnum:]]/-}.jsa
+  archive=$dir/$3${java_home//[^[:alnum:]]/-}.jsa
   if [[ -e "$archive" ]] && ! is_archive_fresh "$archive" "$java_home" "$lib"; then
     rm -f "$archive"
   fi

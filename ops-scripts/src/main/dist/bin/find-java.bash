@@ -73,3 +73,15 @@ runtime_home() {
   fi
   printf '%s' "$java_home"
 }
+
+# On a small host, the compiler competes with the calls (docs/internals/decisions/threads.md).
+# shellcheck disable=SC2034
+FRUGAL_COMPILER=(
+  -XX:MaxInlineLevel=9 -XX:FreqInlineSize=150 -XX:InlineSmallCode=1000 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0
+  -XX:Tier4BackEdgeThreshold=400000 -XX:Tier4MinInvocationThreshold=10000 -XX:Tier4InvocationThreshold=15000
+  -XX:Tier4CompileThreshold=45000
+)
+
+is_small_host() {
+  (($(nproc 2>/dev/null || getconf _NPROCESSORS_ONLN) <= 4))
+}

@@ -40,6 +40,7 @@ import io.berth.ops.join.JoinHostCommand;
 import io.berth.ops.join.LeaveHostCommand;
 import io.berth.ops.join.TokenCommand;
 import io.berth.ops.routes.RoutesCommand;
+import io.berth.ops.serve.ServeCommand;
 import io.berth.transport.DriverStartException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -68,6 +69,7 @@ import picocli.CommandLine.ParseResult;
     FunctionsCommand.class,
     RoutesCommand.class,
     ServersCommand.class,
+    ServeCommand.class,
     ApplyCommand.class,
     ExportCommand.class,
     TeamsCommand.class,

@@ -16,6 +16,7 @@ final class HelpPage extends Help {
             """
             Get started:
               demo             Replay a cloud's load on a local cluster and kill its leader
+              serve            Run a pool of servers from a file, in one process
               run              Deploy a file or directory as a function, and invoke it
               deploy           Deploy an application from a SAM, CloudFormation or Serverless template
 

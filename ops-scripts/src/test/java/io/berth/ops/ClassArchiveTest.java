@@ -156,16 +156,16 @@ class ClassArchiveTest {
     @Test
     void shouldDeleteTheArchiveOfLocalClustersOnceALibraryIsNewer() throws Exception {
         final String script = "source src/main/dist/bin/class-archive.bash; cluster_archive \"$@\"";
-        final Path archive = Path.of(bash(script, "test", javaHome, lib).ok());
+        final Path archive = Path.of(bash(script, "test", javaHome, lib, "cluster").ok());
         assertEquals(lib, archive.getParent());
         Files.writeString(archive, "x");
 
         Files.setLastModifiedTime(archive, FileTime.from(Instant.now().plusSeconds(60)));
-        bash(script, "test", javaHome, lib).ok();
+        bash(script, "test", javaHome, lib, "cluster").ok();
         assertTrue(Files.exists(archive));
 
         Files.setLastModifiedTime(archive, FileTime.from(Instant.now().minusSeconds(60)));
-        bash(script, "test", javaHome, lib).ok();
+        bash(script, "test", javaHome, lib, "cluster").ok();
         assertTrue(Files.notExists(archive));
     }
 

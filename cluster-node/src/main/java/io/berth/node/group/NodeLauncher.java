@@ -55,6 +55,8 @@ public final class NodeLauncher {
     /** False if the JVM also hosts other nodes or clients, as in a test. */
     private boolean ownsProcess;
 
+    private Runnable onReady = () -> {};
+
     /** Runs a member of any Raft group. {@code name} begins its log lines. */
     public NodeLauncher(
             final PrintStream out,
@@ -70,12 +72,16 @@ public final class NodeLauncher {
 
     /** Like {@link #run}, but stops on SIGTERM or SIGINT, by force if the shutdown hangs. */
     public int runUntilSignalled(final String[] args) {
+        Runtime.getRuntime().addShutdownHook(new Thread(this::onSignal, "berth-shutdown"));
+        return runInOwnProcess(args);
+    }
+
+    /** Like {@link #run}, but applies the node's settings to the whole process. */
+    public int runInOwnProcess(final String[] args) {
         SpawnHelper.avoid();
         OpenJars.hold();
         DriverSetup.outliveStandstills();
         ownsProcess = true;
-        final Thread hook = new Thread(this::onSignal, "berth-shutdown");
-        Runtime.getRuntime().addShutdownHook(hook);
         return run(args);
     }
 
@@ -94,6 +100,12 @@ public final class NodeLauncher {
             log(err, "close took longer than " + CLOSE_TIMEOUT_MS + " ms, forcing exit");
         }
         Runtime.getRuntime().halt(inTime ? EXIT_OK : EXIT_UNEXPECTED);
+    }
+
+    /** Sets a task that runs each time the node has started, possibly before it has a leader. */
+    public NodeLauncher onReady(final Runnable task) {
+        onReady = task;
+        return this;
     }
 
     /** Asks the node to stop. Thread-safe. */
@@ -227,6 +239,7 @@ public final class NodeLauncher {
             new SuccessionRoutes(context).addTo(control);
             log(out, "ready");
             out.flush();
+            onReady.run();
             awaitEnd();
         } finally {
             member.stop();

@@ -34,6 +34,9 @@ final class TransportContexts {
     static final long CYCLE_THRESHOLD_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int COUNTERS_LENGTH = 4 << 20;
 
+    /** Up to this limit, the smallest counters file is enough, which saves 15 MB. */
+    private static final int FEW_SESSIONS = 64;
+
     private TransportContexts() {}
 
     static MediaDriver.Context driver(final GroupContext ctx) {
@@ -63,7 +66,10 @@ final class TransportContexts {
                         .ipcMtuLength(DriverSetup.DATAGRAM_LENGTH)
                         .publicationTermBufferLength(configuration.profile().ipcTermLength)
                         .ipcTermBufferLength(configuration.profile().ipcTermLength)
-                        .counterValuesBufferLength(COUNTERS_LENGTH)
+                        .counterValuesBufferLength(
+                                StartChecks.highestSessionLimit(configuration) <= FEW_SESSIONS
+                                        ? Configuration.COUNTERS_VALUES_BUFFER_LENGTH_MIN
+                                        : COUNTERS_LENGTH)
                         .spiesSimulateConnection(true)
                         .imageLivenessTimeoutNs(
                                 configuration.failover().outlasting(IMAGE_LIVENESS_NS)

@@ -4,6 +4,7 @@ import io.berth.config.AddressText;
 import io.berth.config.ProcessProperties;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /** One member's addresses, parsed from {@code id,ingress,consensus,log,catchup,archive|…}. */
 public record MemberEndpoints(
@@ -124,5 +125,12 @@ public record MemberEndpoints(
                     .append(member.ingress);
         }
         return text.toString();
+    }
+
+    /** Returns a member with consecutive ports. */
+    public static MemberEndpoints from(final int id, final String host, final int firstPort) {
+        final IntFunction<String> at = offset -> host + ':' + (firstPort + offset);
+        return new MemberEndpoints(
+                id, at.apply(0), at.apply(1), at.apply(2), at.apply(3), at.apply(4));
     }
 }

@@ -9,6 +9,7 @@ import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cluster.RemoteCluster;
 import io.berth.ops.local.ClusterNodes;
 import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.ServedDirectory;
 import io.berth.tls.ClusterTls;
 import io.berth.wire.Identity;
 import java.nio.file.Path;
@@ -131,7 +132,7 @@ public class ConnectOptions {
             return Optional.of(ClusterAddress.of(ingress, "--ingress"));
         }
         if (directory != null || isTypedOnly) {
-            return Optional.empty();
+            return served();
         }
         if (cell != null) {
             return Optional.of(new ClustersFile(environment).named(cell.strip()));
@@ -139,7 +140,21 @@ public class ConnectOptions {
         if (!variable().isEmpty()) {
             return Optional.of(ClusterAddress.of(variable(), VARIABLE));
         }
-        return LocalCluster.isIn(here) ? Optional.empty() : new ClustersFile(environment).usual();
+        return LocalCluster.isIn(here) || ServedDirectory.isIn(here)
+                ? served()
+                : new ClustersFile(environment).usual();
+    }
+
+    /** The node of {@code berth serve} is reached by its address, like a remote one. */
+    private Optional<ClusterAddress> served() {
+        if (!ServedDirectory.isIn(directory())) {
+            return Optional.empty();
+        }
+        final ServedDirectory served = new ServedDirectory(directory());
+        final NodeConfiguration node = NodeConfiguration.load(served.nodeFile());
+        ClusterTls.use(node.ingress(), node.access().tls());
+        key = key == null ? served.operatorKey() : key;
+        return Optional.of(ClusterAddress.of(node.ingress(), directory().toString()));
     }
 
     /** Returns the local cluster, running or not, or null if a remote cluster is selected. */

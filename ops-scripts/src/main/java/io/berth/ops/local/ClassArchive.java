@@ -71,8 +71,18 @@ public final class ClassArchive {
                 : List.of("-XX:DumpLoadedClassList=" + file + ".%p" + LIST);
     }
 
+    /** Makes the archive for this JVM's jars at a low priority, if there are lists. */
+    public void makeInBackground() {
+        make(JavaCommand.atLowPriority(), JavaCommand.jarsOfDistribution(), line -> {});
+    }
+
     /** Makes the archive for a class path that begins with these jars, if there are lists. */
     public void makeIfListed(final List<String> jars, final Consumer<String> progress) {
+        make(List.of(), jars, progress);
+    }
+
+    private void make(
+            final List<String> launcher, final List<String> jars, final Consumer<String> progress) {
         final List<Path> lists = lists();
         try {
             Files.createDirectories(file.getParent());
@@ -81,7 +91,7 @@ public final class ClassArchive {
             if (!Files.exists(file) && classes.contains(OF_A_WHOLE_CLUSTER) && hasSpace()) {
                 progress.accept(
                         "archiving classes, so that clusters start sooner; this is done once");
-                dump(classes, jars);
+                dump(launcher, classes, jars);
             }
         } catch (final IOException ex) {
             // The cluster only starts more slowly without the archive.
@@ -119,14 +129,16 @@ public final class ClassArchive {
         return classes;
     }
 
-    private void dump(final Set<String> classes, final List<String> jars)
+    private void dump(
+            final List<String> launcher, final Set<String> classes, final List<String> jars)
             throws IOException, InterruptedException {
         final String prefix = file + "." + ProcessHandle.current().pid();
         final Path list = Path.of(prefix + ".list");
         final Path part = Path.of(prefix + ".part");
         try {
             Files.write(list, classes);
-            final List<String> command = new ArrayList<>(JavaCommand.withModuleOptions());
+            final List<String> command = new ArrayList<>(launcher);
+            command.addAll(JavaCommand.withModuleOptions());
             command.addAll(
                     List.of(
                             "-Xmx512m",

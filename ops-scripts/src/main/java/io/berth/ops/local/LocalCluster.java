@@ -570,7 +570,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         }
     }
 
-    private static Path sharedMemory() {
+    static Path sharedMemory() {
         return Files.isDirectory(SHARED_MEMORY) && Files.isWritable(SHARED_MEMORY)
                 ? SHARED_MEMORY
                 : Path.of(System.getProperty("java.io.tmpdir"));

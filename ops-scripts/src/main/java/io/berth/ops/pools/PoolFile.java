@@ -56,6 +56,7 @@ public final class PoolFile {
     private static final Pattern PASTED =
             Pattern.compile("(?m)^```\\w*$|[\\u00A0\\u3000\\uFF01-\\uFF5E]");
 
+    private final Path path;
     private final FileSection top;
     private final boolean isOpenAi;
 
@@ -66,6 +67,7 @@ public final class PoolFile {
 
     /** Reads and checks the whole file. */
     public PoolFile(final Path file) {
+        path = file;
         final String text = PASTED.matcher(Documents.text(file)).replaceAll(PoolFile::plainOf);
         final Node root = Documents.parse(file, text, Dialect.PLAIN);
         if (!root.isMap()) {
@@ -111,6 +113,10 @@ public final class PoolFile {
                 && routes.anyMatch(one -> !Authorizer.PUBLIC.equals(one.authorizer()))) {
             throw errorAt("routes", "a route has a login: list it, or write 'routes: [$default]'");
         }
+    }
+
+    public Path path() {
+        return path;
     }
 
     public PoolSpec spec() {

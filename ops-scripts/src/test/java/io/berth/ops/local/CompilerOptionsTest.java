@@ -9,6 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** The compilers that the processes of a local cluster get. */
@@ -54,10 +58,17 @@ class CompilerOptionsTest {
         final List<String> added = new ArrayList<>(context.fitJvmsTo(2).frontEndJvmOptions());
         added.removeAll(before);
 
-        assertTrue(
-                Files.readString(Path.of("src/main/dist/bin/berth-service"))
-                        .replaceAll("\\s+", " ")
-                        .contains("( " + String.join(" ", added) + " )"));
+        final Path bin = Path.of("src/main/dist/bin");
+        final String scripts =
+                Files.readString(bin.resolve("berth-service"))
+                        + Files.readString(bin.resolve("find-java.bash"));
+        assertEquals(
+                Set.copyOf(added),
+                Pattern.compile("-XX:(MaxInline|Freq|Inline|Loop|Tier\\d)[\\w=]+")
+                        .matcher(scripts)
+                        .results()
+                        .map(MatchResult::group)
+                        .collect(Collectors.toSet()));
     }
 
     @Test

@@ -42,9 +42,19 @@ public final class FrontEndRun {
             final Consumer<String> log,
             final SharedProcess process,
             final boolean takesOver) {
+        return start(file, log, process, takesOver, () -> {});
+    }
+
+    /** Like the other {@code start}. The port opens only when {@code beforeListening} returns. */
+    public static FrontEndRun start(
+            final Path file,
+            final Consumer<String> log,
+            final SharedProcess process,
+            final boolean takesOver,
+            final Runnable beforeListening) {
         final FrontEndRun run = new FrontEndRun(log);
         try {
-            run.listen(file, process, takesOver);
+            run.listen(file, process, takesOver, beforeListening);
         } catch (final ConfigurationException problem) {
             run.fail(BerthFrontEnd.USAGE, problem.getMessage());
         } catch (final RuntimeException problem) {
@@ -54,7 +64,10 @@ public final class FrontEndRun {
     }
 
     private synchronized void listen(
-            final Path file, final SharedProcess process, final boolean takesOver) {
+            final Path file,
+            final SharedProcess process,
+            final boolean takesOver,
+            final Runnable beforeListening) {
         final FrontEndSettings settings =
                 process == SharedProcess.NONE
                         ? FrontEndSettings.load(file, log)
@@ -78,6 +91,7 @@ public final class FrontEndRun {
                         });
         try {
             final FrontEnd created = new FrontEnd(settings, log, process);
+            beforeListening.run();
             if (takesOver) {
                 created.takeOver(restart);
             } else {

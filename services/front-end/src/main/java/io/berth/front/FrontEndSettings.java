@@ -95,6 +95,7 @@ public record FrontEndSettings(
     public static final String DOMAIN = "berth.front.domain";
     public static final String API_HOSTS = "berth.front.api.hosts";
     public static final String HOSTS = "berth.front.hosts";
+    public static final String DEFAULT_SITE = "berth.front.default.site";
     public static final String TRUSTED_PROXIES = "berth.front.trusted.proxies";
     public static final String ACCESS_LOG = "berth.front.access.log";
     public static final String METRICS_ADDRESS = "berth.front.metrics.address";
@@ -289,7 +290,23 @@ public record FrontEndSettings(
         return new Hosts(
                 names(properties, DOMAIN),
                 names(properties, API_HOSTS),
-                file == null && !usesClusterAccess(properties) ? null : new HostAssignments(file));
+                file == null && !usesClusterAccess(properties) ? null : new HostAssignments(file),
+                defaultSite(properties));
+    }
+
+    private static Hosts.DefaultSite defaultSite(final ProcessProperties properties) {
+        final String text = properties.text(DEFAULT_SITE, "");
+        if (text.isEmpty()) {
+            return null;
+        }
+        final int slash = text.lastIndexOf('/');
+        if (slash < 1 || !HostNames.isLabel(text.substring(slash + 1))) {
+            throw ProcessProperties.bad(DEFAULT_SITE, text, "TENANT/SITE, such as default/llm");
+        }
+        return new Hosts.DefaultSite(
+                text.substring(0, slash),
+                text.substring(slash + 1),
+                !address(properties).getAddress().isLoopbackAddress());
     }
 
     private static List<String> names(final ProcessProperties properties, final String key) {

@@ -71,12 +71,19 @@ public record WorkerContext(
     /** The memory for sandboxes if the settings name none. */
     public static final int DEFAULT_MEMORY_MB = 4_096;
 
+    public static final String PLATFORM = "berth.worker.platform";
+
     private static final String PAIR = "berth.worker.key";
     private static final long US = 1_000L;
     private static final long SECOND = 1_000_000_000L;
     private static final long MB = 1L << 20;
     private static final int MAX_NAME_BYTES = 64;
     private static final int MAX_SANDBOXES = 1 << 16;
+
+    private enum Switch {
+        OFF,
+        ON
+    }
 
     /**
      * Reads a properties file with its overrides.
@@ -112,10 +119,13 @@ public record WorkerContext(
         final String ingress = ingress(properties);
         final WorkerEndpoint endpoint = WorkerEndpoint.read(properties, ingress);
         final Path logDir = path(properties, "berth.worker.function.log.dir", Path.of("functions"));
+        final boolean usesPlatform =
+                properties.choice(PLATFORM, Switch.class, Switch.ON) == Switch.ON;
         final WorkerPlatform platform =
                 ServiceLoader.load(
                                 WorkerPlatform.Provider.class, WorkerContext.class.getClassLoader())
                         .findFirst()
+                        .filter(installed -> usesPlatform)
                         .orElse(BalancerOnly::read)
                         .read(properties, name, logDir);
         final WorkerContext context =

@@ -40,17 +40,41 @@ public final class Hosts {
     private final List<String> apiHosts;
 
     private final HostAssignments assignments;
+    private final DefaultSite fallback;
     private volatile Parsed parsed = new Parsed(Map.of(), new ConcurrentHashMap<>());
 
     /** The hosts by their headers, which hold for as long as these assignments do. */
     private record Parsed(
             Map<String, String> assigned, Map<String, Optional<TenantHost>> byHeader) {}
 
+    /**
+     * The site that serves in the API's place.
+     *
+     * @param takesNames false if only addresses and {@code localhost} lead to it. A website could
+     *     otherwise point its own name at loopback, and read the responses.
+     */
+    public record DefaultSite(String tenant, String site, boolean takesNames) {
+        /** It has one name for all hosts, so that callers cannot fill the caches. */
+        private TenantHost host() {
+            return new TenantHost(tenant, site, site);
+        }
+    }
+
     /** {@code assignments} is null if there are no custom hosts. */
     public Hosts(
             final List<String> domains,
             final List<String> apiHosts,
             final HostAssignments assignments) {
+        this(domains, apiHosts, assignments, null);
+    }
+
+    /** {@code fallback} is null unless a site gets the hosts that nobody has. */
+    public Hosts(
+            final List<String> domains,
+            final List<String> apiHosts,
+            final HostAssignments assignments,
+            final DefaultSite fallback) {
+        this.fallback = fallback;
         this.apiHosts = List.copyOf(apiHosts);
         this.domains =
                 Stream.concat(domains.stream(), Stream.of(HostNames.LOCAL_DOMAIN))
@@ -72,7 +96,7 @@ public final class Hosts {
     public TenantHost of(final Request request) {
         final String header = request.header(HttpHeaderNames.HOST);
         if (header == null) {
-            return null;
+            return fallback == null ? null : fallback.host();
         }
         Parsed known = parsed;
         if (known.assigned != assigned() || known.byHeader.size() >= MAX_CACHED) {
@@ -83,7 +107,7 @@ public final class Hosts {
         if (host == null) {
             host =
                     Optional.ofNullable(
-                            named(
+                            namedOrDefault(
                                     header.toLowerCase(Locale.ROOT)
                                             .replaceFirst("\\.?(:\\d*)?$", "")));
             if (header.length() <= LONGEST_HEADER) {
@@ -120,6 +144,17 @@ public final class Hosts {
     public Optional<TenantHost> published(final String name) {
         return Optional.ofNullable(named(name))
                 .filter(host -> host.tenant() != null && !host.isLocal());
+    }
+
+    private TenantHost namedOrDefault(final String name) {
+        final TenantHost host = named(name);
+        final boolean isFree =
+                host == null
+                        ? !apiHosts.contains(name)
+                        : host.tenant() == null && host.label() == null;
+        return fallback != null && isFree && (fallback.takesNames || DIRECT.matcher(name).matches())
+                ? fallback.host()
+                : host;
     }
 
     private TenantHost named(final String name) {
