@@ -23,7 +23,7 @@ build() {
 # start [ARGUMENT...] runs the image without a network, and with the privileges and volumes that the manual names.
 start() {
   mkdir -p volumes/etc/berth volumes/var/lib/berth
-  jq --args '
+  jq --arg shm "${SHM:-1g}" --args '
     ["CAP_CHOWN", "CAP_DAC_OVERRIDE", "CAP_FOWNER", "CAP_FSETID", "CAP_KILL", "CAP_NET_BIND_SERVICE", "CAP_SETFCAP",
       "CAP_SETGID", "CAP_SETPCAP", "CAP_SETUID", "CAP_SYS_CHROOT"] as $usual
     | .process.capabilities = {bounding: $usual, effective: $usual, permitted: $usual}
@@ -33,7 +33,7 @@ start() {
     | if $ARGS.positional == [] then . else .process.args = .process.args[:-1] + $ARGS.positional end
     | if $ARGS.positional == [] then . else .mounts += [("/etc/berth", "/var/lib/berth")
         | {destination: ., type: "bind", source: ("../volumes" + .), options: ["bind"]}] end
-    | (.mounts[] | select(.destination == "/dev/shm") | .options) = ["nosuid", "nodev", "mode=1777", "size=1g"]
+    | (.mounts[] | select(.destination == "/dev/shm") | .options) = ["nosuid", "nodev", "mode=1777", "size=" + $shm]
     | .linux.maskedPaths = []
     | .linux.readonlyPaths = []
     | .linux.devices = [{path: "/dev/net/tun", type: "c", major: 10, minor: 200, fileMode: 438}]
