@@ -67,6 +67,7 @@ import picocli.CommandLine.Option;
     BenchTransferCommand.class,
     BenchProcessCommand.class,
     BenchColdCommand.class,
+    BenchSizeCommand.class,
     BenchPerSandboxCommand.class,
     BenchFrontEndCommand.class,
     BenchRoutesCommand.class,
