@@ -34,6 +34,7 @@ public final class ControlServer implements AutoCloseable {
 
     private final NodeConfiguration configuration;
     private final OperatorRoutes operator;
+    private final Restarts restarts;
 
     private final RouteTable routes;
     private volatile NodeAccess access;
@@ -57,6 +58,7 @@ public final class ControlServer implements AutoCloseable {
             final Consumer<String> log,
             final Restarts restarts) {
         this.configuration = configuration;
+        this.restarts = restarts;
         access = keys;
         routes = new RouteTable(this::keys, this::hasCurrentKeys, ControlServer::reason);
         operator = new OperatorRoutes(configuration, log, restarts);
@@ -172,5 +174,10 @@ public final class ControlServer implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.quietCloseAll(server, certificate);
+    }
+
+    /** Restarts the node, and returns immediately. */
+    public void restartNode() {
+        restarts.restart();
     }
 }

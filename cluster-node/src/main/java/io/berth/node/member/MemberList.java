@@ -22,6 +22,7 @@ public final class MemberList {
 
     private final int self;
     private final List<MemberEndpoints> configured;
+    private final Path settings;
     private final Path nodeDir;
     private final int generation;
     private final Set<String> formerLists = new HashSet<>();
@@ -34,9 +35,11 @@ public final class MemberList {
     private MemberList(
             final int self,
             final List<MemberEndpoints> configured,
+            final Path settings,
             final Path nodeDir,
             final int generation) {
         this.self = self;
+        this.settings = settings;
         this.configured = configured;
         this.nodeDir = nodeDir;
         this.generation = generation;
@@ -50,13 +53,22 @@ public final class MemberList {
             final List<MemberEndpoints> configured,
             final Path nodeDir) {
         return new MemberList(
-                self, configured, nodeDir, properties.number(GENERATION, 0, 0, Integer.MAX_VALUE));
+                self,
+                configured,
+                properties.source(),
+                nodeDir,
+                properties.number(GENERATION, 0, 0, Integer.MAX_VALUE));
     }
 
     /** Makes an event store member share the generation and the roster of the node on its host. */
     public synchronized void follow(final NodeConfiguration ofHost) {
         node = ofHost;
         publish(state.with(ofHost.memberList().roster()));
+    }
+
+    /** Returns the file from which the members were read. */
+    public Path settings() {
+        return settings;
     }
 
     /** Returns the node that an event store member follows. */

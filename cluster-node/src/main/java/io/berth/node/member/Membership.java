@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.aeron.cluster.RecordingLog;
 import io.berth.code.FileTrees;
+import io.berth.config.SettingsFile;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,6 +67,17 @@ public final class Membership {
                             + " can't be written: "
                             + FileTrees.reason(failure));
         }
+    }
+
+    /**
+     * Makes the only node start with more members from now on. After a crash in between, it has no
+     * record, and starts with whichever list its settings have.
+     */
+    public static void grow(final NodeConfiguration only, final List<MemberEndpoints> members)
+            throws IOException {
+        DurableFiles.delete(only.nodeDir().resolve(RECORD));
+        SettingsFile.set(
+                only.memberList().settings(), MemberEndpoints.KEY, MemberEndpoints.format(members));
     }
 
     /** Records the members that the data in a node's directory belongs to from now on. */

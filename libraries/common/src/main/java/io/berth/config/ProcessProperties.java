@@ -208,6 +208,11 @@ public final class ProcessProperties {
         return (given == null ? source.resolveSibling(name) : given).toAbsolutePath().normalize();
     }
 
+    /** Returns the file that was read. */
+    public Path source() {
+        return source;
+    }
+
     public String text(final String key, final String defaultValue) {
         final String value = text(key);
         return value == null ? defaultValue : value;

@@ -82,8 +82,9 @@ public final class NodeListWatch implements AutoCloseable {
             try {
                 final Fields report = nodes.ask(PATH, null, RESPONSE_MS, Fields::read);
                 // A response announces replacements by itself, but not that a restore has ended
-                // them.
-                if (!known.current().equals(known.configured())) {
+                // them, or that a single node has got others.
+                if (!known.current().equals(known.configured())
+                        || known.addresses().size() == 1 && report.text("ingress").contains(",")) {
                     known.learn(report.text("ingress"));
                 }
             } catch (final IOException unreachable) {

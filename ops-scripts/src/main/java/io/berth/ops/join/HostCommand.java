@@ -195,12 +195,7 @@ abstract class HostCommand extends WritingCommand implements RunsCommands {
                             + String.join(", ", cluster.missing()));
             return;
         }
-        awaitNone(
-                () ->
-                        HostService.of(roles).stream()
-                                .flatMap(service -> service.whyNotReady().stream())
-                                .limit(1)
-                                .toList());
+        awaitReady(roles);
         final Set<String> untested = new ConcurrentSkipListSet<>();
         awaitNone(
                 () -> {
@@ -221,6 +216,22 @@ abstract class HostCommand extends WritingCommand implements RunsCommands {
                         + (!hasFrontEnd(cluster)
                                 ? ""
                                 : " Lambda's API is at " + HostSetup.urlOf(cluster.frontEnd())));
+    }
+
+    /** Like {@link #finish}, for a cluster whose last node comes later. */
+    final void awaitServices(final Set<HostRole> roles, final Admission cluster)
+            throws IOException {
+        remember(roles, cluster, String.join(",", cluster.nodes()));
+        awaitReady(roles);
+    }
+
+    private void awaitReady(final Set<HostRole> roles) {
+        awaitNone(
+                () ->
+                        HostService.of(roles).stream()
+                                .flatMap(service -> service.whyNotReady().stream())
+                                .limit(1)
+                                .toList());
     }
 
     private static List<String> hostsOf(final Admission cluster, final List<String> down) {

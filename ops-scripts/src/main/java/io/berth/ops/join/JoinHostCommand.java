@@ -83,6 +83,14 @@ public final class JoinHostCommand extends HostCommand {
                     "Address at which the other hosts reach this one (default: its address on the route to the nodes).")
     private String givenAddress;
 
+    @Option(
+            names = "--hosts",
+            paramLabel = "HOST,…",
+            description =
+                    "Grow the single node of 'berth serve' to these three hosts, of which it is the first. The third then joins without this option.")
+    private String hosts;
+
+    private String grown = "";
     private JoinToken token;
     private Set<HostRole> roles;
     private String address;
@@ -95,6 +103,15 @@ public final class JoinHostCommand extends HostCommand {
                 replace == null || roles.contains(HostRole.NODE),
                 "--replace is for a node's host: other hosts simply join");
         address = address();
+        if (hosts != null) {
+            Checks.check(
+                    EventStoreTools.INSTALLED.isEmpty(),
+                    "--hosts needs the package berth-balancer, because the cluster has no event store");
+            grown =
+                    HostAddress.parseAll("--hosts", hosts, SetUpCommand.NODE_PORT).stream()
+                            .map(HostAddress::host)
+                            .collect(Collectors.joining(","));
+        }
         if (roles.contains(HostRole.NODE) && EventStoreTools.INSTALLED.isEmpty()) {
             requireNoEventStore();
         }
@@ -127,9 +144,28 @@ public final class JoinHostCommand extends HostCommand {
         if (!cluster.replacement().isEmpty()) {
             NodeMoves.install(HostService.NODE.file(), cluster.replacement());
         }
+        if (!grown.isEmpty() && !cluster.missing().isEmpty()) {
+            grow(setup, cluster);
+            return;
+        }
         setup.start(cluster.domain(), false, cluster.frontEnd());
         finish(roles, cluster, () -> apply(JoinMessages.CHECK));
         requireNothingLeftBehind();
+    }
+
+    private void grow(final HostSetup setup, final Admission cluster) throws IOException {
+        final SecondNode second =
+                new SecondNode(cluster, HexFormat.of().parseHex(token.fingerprint()));
+        second.copyState();
+        setup.start(cluster.domain(), false, cluster.frontEnd());
+        await(second::requireElection);
+        await(() -> second.callFirst(address, grown));
+        awaitServices(roles, cluster);
+        out.printf(
+                "Two of three nodes run, and the cluster needs both. Now join %s with the same token.%n",
+                String.join(
+                        "",
+                        cluster.missing().stream().filter(host -> !host.equals(address)).toList()));
     }
 
     /** The store has a member on each node's host, and would silently lose one. */
@@ -266,6 +302,8 @@ public final class JoinHostCommand extends HostCommand {
                                             path,
                                             JoinMessages.KNOWS_LINKS,
                                             true,
+                                            JoinMessages.HOSTS,
+                                            grown,
                                             JoinMessages.BALANCER_ONLY,
                                             EventStoreTools.INSTALLED.isEmpty()),
                                     body);

@@ -2,6 +2,7 @@ package io.berth.ops.serve;
 
 import io.berth.client.transport.LocalWorker;
 import io.berth.concurrent.BackgroundThread;
+import io.berth.config.KnownNodes;
 import io.berth.config.ProcessLog;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
@@ -11,6 +12,7 @@ import io.berth.front.SharedProcess;
 import io.berth.front.http.HttpServer;
 import io.berth.node.BerthNode;
 import io.berth.node.group.NodeLauncher;
+import io.berth.node.member.NodeConfiguration;
 import io.berth.ops.cli.Output;
 import io.berth.ops.local.ClassArchive;
 import io.berth.ops.local.ServedDirectory;
@@ -43,6 +45,7 @@ final class ServedProcess implements Companion {
     private final PrintStream err;
     private final Consumer<String> log;
     private final NodeLauncher node;
+    private final String firstIngress;
     private final CompletableFuture<Void> nodeStart = new CompletableFuture<>();
     private final CompletableFuture<Integer> nodeEnd = new CompletableFuture<>();
     private final CompletableFuture<Void> authorised = new CompletableFuture<>();
@@ -60,7 +63,8 @@ final class ServedProcess implements Companion {
         this.pool = pool;
         err = output.err();
         log = new ProcessLog(err, "berth serve");
-        node = BerthNode.launcher(err, err, context -> {}).onReady(() -> nodeStart.complete(null));
+        node = BerthNode.launcher(err, err, context -> {}).onReady(this::onNodeStart);
+        firstIngress = NodeConfiguration.load(home.nodeFile()).ingress();
     }
 
     void runAndExit() {
@@ -95,6 +99,13 @@ final class ServedProcess implements Companion {
         } finally {
             nodeEnd.complete(code);
             exitUnlessStopping(code);
+        }
+    }
+
+    /** The node restarts with more members when the cluster grows. */
+    private void onNodeStart() {
+        if (!nodeStart.complete(null)) {
+            KnownNodes.of(firstIngress).learn(NodeConfiguration.load(home.nodeFile()).ingress());
         }
     }
 

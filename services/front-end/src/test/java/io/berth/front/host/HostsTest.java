@@ -133,6 +133,32 @@ class HostsTest implements Authenticator {
         assertEquals(expected, get(host));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "127.0.0.1:9000, false, shop/f",
+        "localhost, false, shop/f",
+        "any.example, false, 404",
+        "any.example, true, shop/f",
+        "berth.localhost, true, api",
+        "web.blog.apps.example.com, true, blog/f",
+        "none.blog.apps.example.com, true, 404"
+    })
+    void shouldGiveFreeHostsToTheDefaultSite(
+            final String host, final boolean takesNames, final String expected) throws IOException {
+        front.close();
+        front =
+                new ServedHosts(
+                        new Hosts(
+                                List.of("apps.example.com"),
+                                List.of("berth.localhost"),
+                                null,
+                                new Hosts.DefaultSite("shop", "web", takesNames)),
+                        this);
+        front.put("shop", WEB);
+        front.put("blog", WEB);
+        assertEquals(expected, get(host));
+    }
+
     @Test
     void shouldAuthenticateApiRequestsAtALocalHostWithoutATenant() throws IOException {
         final String host = "Host: a.b.localhost";

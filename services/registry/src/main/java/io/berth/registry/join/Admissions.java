@@ -50,12 +50,14 @@ final class Admissions {
     private final OwnNode node;
     private final FoundingFile file;
     private final Restoration restoration;
+    private final Growth growth;
 
     /** Whether the node has started with a log, from an earlier run, a restore or a resize. */
     private final boolean hadData;
 
-    Admissions(final OwnNode node, final Restoration restoration) {
+    Admissions(final OwnNode node, final Restoration restoration, final Growth growth) {
         this.node = node;
+        this.growth = growth;
         this.restoration = restoration;
         file = new FoundingFile(node.configuration().nodeDir());
         hadData = Membership.hasData(node.configuration().nodeDir());
@@ -189,8 +191,13 @@ final class Admissions {
         return keys;
     }
 
-    /** Admits a host, or with {@code isCheck} only tells whether that would succeed. */
-    synchronized Admission join(final Application request, final boolean isCheck)
+    /**
+     * Admits a host, or with {@code isCheck} only tells whether that would succeed.
+     *
+     * @param grown the hosts of the nodes that a single node is to have, or none.
+     */
+    synchronized Admission join(
+            final Application request, final List<String> grown, final boolean isCheck)
             throws IOException {
         if (file.exists() && !hasHadLeader()) {
             return joinWithoutLeader(request, isCheck);
@@ -210,7 +217,8 @@ final class Admissions {
                         : Json.objectOf(node.file(NameText.CLUSTER_TENANT, digest));
         new TokenLedger(document.withObjectProperty(TokenLedger.SECTION), Instant.now())
                 .check(request.secret(), request.host());
-        return node.withLeader((leader, documents) -> join(request, isCheck, leader, documents));
+        return node.withLeader(
+                (leader, documents) -> join(request, grown, isCheck, leader, documents));
     }
 
     private Admission joinWithoutLeader(final Application request, final boolean isCheck)
@@ -241,6 +249,7 @@ final class Admissions {
 
     private Admission join(
             final Application request,
+            final List<String> grown,
             final boolean isCheck,
             final AdminClient leader,
             final TenantDocuments documents)
@@ -252,9 +261,11 @@ final class Admissions {
                                 Instant.now())
                         .check(request.secret(), host);
         final AccessList list = leader.keys().list().list();
-        final MemberEndpoints replaced = host.has(HostRole.NODE) ? replacedBy(host, list) : null;
+        final boolean grows = growth.isAsked(grown);
+        final MemberEndpoints replaced =
+                host.has(HostRole.NODE) && !grows ? replacedBy(host, list) : null;
         final KeyPlan keys = new KeyPlan(list).admit(host, replaced != null);
-        final List<String> nodes = new ArrayList<>(nodes());
+        final List<String> nodes = new ArrayList<>(grows ? growth.check(host, grown) : nodes());
         if (replaced != null) {
             new NodeMoves(node).check(replaced.id(), host.address(), host.key(HostRole.NODE));
             nodes.set(
@@ -262,9 +273,17 @@ final class Admissions {
                     host.address() + ':' + MemberEndpoints.port(replaced.ingress()));
         }
         final Admission admission =
-                admission(host, nodes, List.of(), ClusterProfile.read(documents), keys);
+                admission(
+                        host,
+                        nodes,
+                        grows ? grown.subList(1, grown.size()) : List.of(),
+                        ClusterProfile.read(documents),
+                        keys);
         if (isCheck) {
             return admission;
+        }
+        if (grows) {
+            growth.claim(host, grown);
         }
         documents.change(
                 NameText.CLUSTER_TENANT,
@@ -327,7 +346,7 @@ final class Admissions {
         }
         if (found.isEmpty()) {
             throw refusal(
-                    "%s is none of the nodes %s: name a dead one with --replace, or join with --roles worker,front-end"
+                    "%s is none of the nodes %s: name a dead one with --replace, add nodes to a single one with --hosts, or join with --roles worker,front-end"
                             .formatted(
                                     host.replaces().isEmpty() ? host.address() : host.replaces(),
                                     hosts()));

@@ -37,6 +37,15 @@ public final class JoinMessages {
      */
     public static final String BACKUP = "/join/backup";
 
+    /**
+     * Takes the new node's host and the value of {@link #HOSTS}, separated by a space and sealed
+     * with the master key. The single node then restarts as one of these.
+     */
+    public static final String GROW = "/join/grow";
+
+    /** A parameter with the hosts that a single node is to grow to, separated by commas. */
+    public static final String HOSTS = "hosts";
+
     /** Returns the fields {@code fingerprint} and {@code ingress} for a new token. */
     public static final String CLUSTER = "/join/cluster";
 

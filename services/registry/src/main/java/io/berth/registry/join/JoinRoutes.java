@@ -17,6 +17,7 @@ import io.berth.schemas.protocol.KeyRole;
 import io.berth.tls.ClusterTls;
 import java.io.IOException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
@@ -28,6 +29,7 @@ public final class JoinRoutes implements AutoCloseable {
     private final OwnNode node;
     private final Admissions admissions;
     private final Restoration restoration;
+    private final Growth growth;
     private final Semaphore trialTurn = new Semaphore(1);
     private final BackgroundThread publisher =
             new BackgroundThread("berth-founding", 0, this::publish);
@@ -35,12 +37,14 @@ public final class JoinRoutes implements AutoCloseable {
     public JoinRoutes(final OwnNode node, final ControlServer control) {
         this.node = node;
         restoration = new Restoration(node.configuration().nodeDir());
-        admissions = new Admissions(node, restoration);
+        growth = new Growth(node.configuration());
+        admissions = new Admissions(node, restoration, growth);
         // The host has no key yet. It proves that it has a token or the master key instead.
         control.openRoute(JoinMessages.INIT, this::init);
         control.openRoute(JoinMessages.CHECK, request -> join(request, true));
         control.openRoute(JoinMessages.JOIN, request -> join(request, false));
         control.openRoute(JoinMessages.BACKUP, this::sendBackup);
+        control.openRoute(JoinMessages.GROW, request -> grow(request, control));
         control.route(JoinMessages.CLUSTER, this::describe);
         control.route(JoinMessages.TRIAL, this::runTrial);
         publisher.start();
@@ -53,6 +57,29 @@ public final class JoinRoutes implements AutoCloseable {
                         .get()
                         .openCurrent(JoinMessages.INIT, new String(request.body(MAX_BYTES), UTF_8));
         request.answerJson(admissions.init(ControlJson.read(json.getBytes(UTF_8), Founding.class)));
+    }
+
+    private void grow(final ControlRequest request, final ControlServer control)
+            throws IOException {
+        request.requirePrivate();
+        final String[] words =
+                node.masterKey()
+                        .get()
+                        .openCurrent(JoinMessages.GROW, new String(request.body(MAX_BYTES), UTF_8))
+                        .split(" ", 2);
+        final boolean isNew = growth.complete(words[0], hostsIn(words[words.length - 1]));
+        try {
+            request.answer(new Fields());
+        } finally {
+            if (isNew) {
+                node.log().accept("restarts as one of the nodes " + words[words.length - 1]);
+                control.restartNode();
+            }
+        }
+    }
+
+    private static List<String> hostsIn(final String text) {
+        return text.isEmpty() ? List.of() : List.of(text.split(","));
     }
 
     private void runTrial(final ControlRequest request) throws IOException {
@@ -106,7 +133,9 @@ public final class JoinRoutes implements AutoCloseable {
                     ControlException.REFUSED,
                     "this cluster's nodes have only the balancer: install the package berth-balancer on this host, or berth on all of theirs");
         }
-        request.answerJson(admissions.join(application, isCheck));
+        request.answerJson(
+                admissions.join(
+                        application, hostsIn(request.parameter(JoinMessages.HOSTS)), isCheck));
     }
 
     private void describe(final ControlRequest request) throws IOException {
@@ -129,6 +158,7 @@ public final class JoinRoutes implements AutoCloseable {
             try {
                 if (node.hasState()) {
                     admissions.publish();
+                    growth.forgetIfGrown();
                     if (restoration.finish()) {
                         return;
                     }
