@@ -80,10 +80,17 @@ final class SenderCheck {
 
     private boolean release(final UnsafeBuffer datagram) {
         response.wrap(datagram);
-        final Held proven = waiting.remove(response.echoTimestampNs());
-        if (proven != null && proven.isAdmitted.join()) {
+        final long number = response.echoTimestampNs();
+        final Held proven = waiting.get(number);
+        if (proven == null) {
+            return false;
+        }
+        if (!proven.isAdmitted.isDone()) {
+            // Waiting would stop the driver. The next response brings this thread back here.
+            endpoint.challenge(proven.opening, number);
+        } else if (waiting.remove(number).isAdmitted.join()) {
             endpoint.open(proven.opening);
         }
-        return proven != null;
+        return true;
     }
 }

@@ -52,8 +52,11 @@ class SenderCheckTest implements SenderCheck.Endpoint {
             slow.passes(setup(session), OWNER, 0);
         }
 
+        List.copyOf(challenges).forEach(number -> slow.passes(response(number), OWNER, 0));
+        assertEquals(List.of(), opened);
+
         lookUp.complete(true);
-        challenges.forEach(number -> slow.passes(response(number), OWNER, 0));
+        challenges.subList(250, 500).forEach(number -> slow.passes(response(number), OWNER, 0));
 
         assertEquals(250, opened.size());
     }
