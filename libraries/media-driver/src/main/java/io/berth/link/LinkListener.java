@@ -37,6 +37,7 @@ public final class LinkListener implements AutoCloseable {
     // Owned by the thread of the handshakes.
     private final Map<InetAddress, ArrayDeque<Handshake>> pending = new HashMap<>();
     private int pendingCount;
+    private int undecided;
 
     /** Binds the port. {@code onAccepted} runs on the loop, and must give the link a handler. */
     public LinkListener(
@@ -83,20 +84,33 @@ public final class LinkListener implements AutoCloseable {
             if (accepted == null) {
                 return;
             }
-            if (LocalUsers.OF_PROCESS.admits(accepted.socket())) {
-                begin(accepted, thread);
-            } else {
-                accepted.close();
+            final CompletableFuture<Boolean> isAdmitted =
+                    LocalUsers.OF_PROCESS.admits(
+                            accepted.socket().getLocalSocketAddress(),
+                            accepted.socket().getRemoteSocketAddress());
+            if (isAdmitted.isDone() || undecided >= MAX_PENDING) {
+                begin(accepted, isAdmitted.getNow(false), thread);
+                return;
             }
+            // One look-up serves all connections that arrive meanwhile, if this thread goes on.
+            undecided++;
+            isAdmitted.thenAccept(
+                    admits ->
+                            Handshakes.execute(
+                                    later -> {
+                                        undecided--;
+                                        begin(accepted, admits, later);
+                                    }));
         } catch (final IOException noDescriptor) {
             LockSupport.parkNanos(SHORTAGE_PAUSE_NS);
         }
     }
 
-    private void begin(final SocketChannel accepted, final Handshakes thread) {
+    private void begin(
+            final SocketChannel accepted, final boolean isAdmitted, final Handshakes thread) {
         final InetSocketAddress remote =
                 (InetSocketAddress) accepted.socket().getRemoteSocketAddress();
-        if (pendingCount >= MAX_PENDING && !makeRoomFor(remote.getAddress())) {
+        if (!isAdmitted || pendingCount >= MAX_PENDING && !makeRoomFor(remote.getAddress())) {
             CloseHelper.quietClose(accepted);
             return;
         }
