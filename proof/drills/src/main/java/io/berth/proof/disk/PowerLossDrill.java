@@ -16,6 +16,7 @@ import io.berth.wire.Grant;
 import io.berth.wire.Identity;
 import io.berth.wire.KeyOrder;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,7 @@ public final class PowerLossDrill {
     private final AtomicInteger calls = new AtomicInteger();
     private volatile boolean hasPower;
     private int lostPages;
+    private int roundsAmidSnapshot;
 
     private PowerLossDrill(final DrillContext ctx) {
         this.ctx = ctx;
@@ -95,6 +97,7 @@ public final class PowerLossDrill {
         }
         ctx.check(rounds == 0 || lostPages > 0, "the disks have lost unsynced writes", "none");
         ctx.measured("rounds", rounds);
+        ctx.measured("roundsAmidSnapshot", roundsAmidSnapshot);
         ctx.measured("functions", functions.size());
         ctx.measured("withdrawnKeys", withdrawnKeys.size());
         ctx.measured("calls", calls.get());
@@ -116,10 +119,7 @@ public final class PowerLossDrill {
             ctx.await(
                     "changes to be acknowledged",
                     () -> functions.size() > functionsBefore && withdrawnKeys.size() > keysBefore);
-            if (random.nextInt(3) == 0) {
-                NodeOperations.requestSnapshot(cluster.node(ctx.leader().node()).aeronDirectory());
-            }
-            ctx.pass(Duration.ofMillis(random.nextInt(400)));
+            awaitMoment();
             final List<LocalProcess> victims =
                     peersSurvive ? cluster.nodes() : cluster.processes().toList();
             victims.forEach(LocalProcess::keepDown);
@@ -138,6 +138,22 @@ public final class PowerLossDrill {
         }
         cluster.startNodes();
         ctx.await("the callers to give up", () -> users.stream().noneMatch(Thread::isAlive));
+    }
+
+    /** Two rounds in three end at a random stage of a snapshot, or shortly after it. */
+    private void awaitMoment() {
+        if (random.nextInt(3) == 0) {
+            ctx.pass(Duration.ofMillis(random.nextInt(400)));
+            return;
+        }
+        final Path leader = cluster.node(ctx.leader().node()).aeronDirectory();
+        final long fromNs = System.nanoTime();
+        ctx.takeSnapshot();
+        final long tookMs = Harness.msSince(fromNs);
+        final long before = NodeOperations.snapshotCount(leader);
+        final boolean isAsked = NodeOperations.requestSnapshot(leader);
+        ctx.pass(Duration.ofMillis(random.nextLong(tookMs / 2 + 1)));
+        roundsAmidSnapshot += isAsked && NodeOperations.snapshotCount(leader) == before ? 1 : 0;
     }
 
     private void deploy(final int round) {
