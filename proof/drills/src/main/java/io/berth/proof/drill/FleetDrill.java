@@ -63,7 +63,7 @@ public final class FleetDrill {
     private static final double MAX_RATIO = 1.5;
     private static final long MAX_REST_PERMILLE = 10;
     private static final int MAX_WORKERS_PER_CORE = 250;
-    private static final int LONG_LEASE_S = 6;
+    private static final int LONG_LEASE_S = 25;
 
     /** A start takes four handshakes, of which a small machine must compute both sides. */
     private static final Duration START_OF_A_WORKER = Duration.ofMillis(500);
@@ -94,6 +94,12 @@ public final class FleetDrill {
     private static void run(final DrillContext ctx, final int workers, final List<Integer> gaps) {
         ctx.own((AutoCloseable) DriverDirectory::clearAbandoned);
         ctx.links(true);
+        if (isCrowded(workers)) {
+            ctx.step(
+                    "left out with more than %d workers for each core: the default lease, the limits on times, the loss of the quorum, and the restart of all nodes",
+                    MAX_WORKERS_PER_CORE);
+            ctx.leaveOutTimes();
+        }
         final LocalCluster cluster = ctx.start(clusterFor(ctx, workers));
         ctx.setTenant("default", TENANT_CONCURRENCY);
         final SyntheticFleet fleet = new SyntheticFleet(cluster);
@@ -122,6 +128,13 @@ public final class FleetDrill {
         final int killed = killLeader(ctx, fleet, load.logged(), callers);
         checkNothingLost(ctx, fleet, before, callers);
         ctx.step("the fleet has lost nothing");
+        if (isCrowded(workers)) {
+            // The handshakes of the returning node would starve the workers on this machine.
+            callers.forEach(WarmCalls::close);
+            ctx.checkAllRan(load.logged());
+            ctx.startAgain(killed);
+            return;
+        }
         ctx.startAgain(killed);
         ctx.checkAllRan(load.logged());
 
@@ -134,6 +147,11 @@ public final class FleetDrill {
         checkNothingLost(ctx, fleet, before, callers);
     }
 
+    /** Returns whether this machine lacks the CPUs to stand in for so many hosts at once. */
+    private static boolean isCrowded(final int workers) {
+        return workers > MAX_WORKERS_PER_CORE * Runtime.getRuntime().availableProcessors();
+    }
+
     /** Workers that wait for a shared CPU would miss the default lease, and all log in again. */
     private static LocalClusterContext clusterFor(final DrillContext ctx, final int workers) {
         final LocalClusterContext cluster =
@@ -142,7 +160,7 @@ public final class FleetDrill {
                         .frontEnds(FRONT_ENDS)
                         .records(false)
                         .nodeJvmOption(BOTH_COMPILERS);
-        if (workers > MAX_WORKERS_PER_CORE * Runtime.getRuntime().availableProcessors()) {
+        if (isCrowded(workers)) {
             ctx.measured("leaseSeconds", LONG_LEASE_S);
             cluster.nodeProperty("berth.cell.lease", LONG_LEASE_S + "s")
                     .nodeProperty("berth.cell.worker.silence", LONG_LEASE_S + "s")

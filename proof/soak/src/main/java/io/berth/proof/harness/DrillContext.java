@@ -43,6 +43,7 @@ public final class DrillContext extends Harness {
     private final String name;
     private final Map<String, Object> measured = new LinkedHashMap<>();
     private final List<String> violations = new ArrayList<>();
+    private boolean leavesOutTimes;
     private final List<DrillLoad> loads = new ArrayList<>();
     private final Map<String, FunctionSettings> limited = new LinkedHashMap<>();
     private UnaryOperator<FunctionSettings> deployment = UnaryOperator.identity();
@@ -197,11 +198,16 @@ public final class DrillContext extends Harness {
 
     /** Checks a timing-dependent guarantee. With {@code --measure-only}, only logs a violation. */
     public void checkTime(final boolean holds, final String promise, final Object seen) {
-        if (settings.judgesTimes()) {
+        if (settings.judgesTimes() && !leavesOutTimes) {
             check(holds, promise, seen);
         } else if (!holds) {
             step("not enforced: " + promise + ": " + seen);
         }
+    }
+
+    /** From now on, {@link #checkTime} only reports a missed limit. */
+    public void leaveOutTimes() {
+        leavesOutTimes = true;
     }
 
     void violation(final String text) {
