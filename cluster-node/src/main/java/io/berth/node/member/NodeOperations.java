@@ -7,7 +7,7 @@ import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.berth.cluster.ServiceCounters;
 import io.berth.cluster.SnapshotExchange;
-import io.berth.cluster.SnapshotToggle;
+import io.berth.config.SnapshotToggle;
 import java.io.File;
 import java.io.IOException;
 import java.nio.MappedByteBuffer;

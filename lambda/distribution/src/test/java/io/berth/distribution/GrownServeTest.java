@@ -44,6 +44,7 @@ class GrownServeTest {
             first.run("berth tenants set kept --concurrency 7");
             stop(first);
             serve(first, "--address 10.0.0.1");
+            assertFinds(first.run("grep -c WORKER_ID_IN_USE /run/berth-serve.log || true"), "^0");
             caller.run(TRAFFIC);
             final String join =
                     SET_UP
@@ -70,6 +71,15 @@ class GrownServeTest {
             cluster.awaitMoreCalls(30);
 
             final List<String> calls = caller.run("touch stop; cat traffic").lines().toList();
+            System.out.println(
+                    "the longest request took "
+                            + calls.stream()
+                                    .map(line -> line.replaceFirst(".* ", ""))
+                                    .filter(time -> time.matches("[\\d.]+"))
+                                    .mapToDouble(Double::parseDouble)
+                                    .max()
+                                    .orElse(0)
+                            + " s");
             assertEquals(
                     List.of(), calls.stream().filter(line -> !line.startsWith("200 ")).toList());
             stop(first);

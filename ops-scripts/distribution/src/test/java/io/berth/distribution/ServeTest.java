@@ -2,6 +2,7 @@ package io.berth.distribution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.berth.testing.Eventually;
@@ -17,6 +18,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,6 +108,35 @@ class ServeTest {
         start("env");
         assertEquals("two", get("/").join().body());
         berth("tenants list").run().exits(0).has("kept");
+    }
+
+    @Test
+    void shouldStopDuringItsStartAndKeepItsSettingsThroughAMove() throws Exception {
+        write("web", server("one"));
+        process =
+                program("env", "serve pool.yaml --listen " + port).start(directory.resolve("log"));
+        awaitInLog("leads in term");
+        process.destroy();
+        assertEquals(0, process.waitFor());
+        berth("servers list").run().exits(2).has("'berth serve' is not running");
+        final Path settings = directory.resolve(".berth/front-end.properties");
+        Files.writeString(settings, "berth.front.allowed.users=1234\n", StandardOpenOption.APPEND);
+        berth("front-end add-key --config " + settings)
+                .run()
+                .exits(0)
+                .has("http://berth.localhost:" + port);
+
+        Files.move(directory.resolve(".berth"), directory.resolve("moved"));
+        Files.delete(directory.resolve("log"));
+        process =
+                program("env", "serve pool.yaml --dir moved --listen " + port)
+                        .start(directory.resolve("log"));
+        awaitInLog("reloads it on SIGHUP");
+
+        assertEquals("one", get("/").join().body());
+        assertTrue(
+                Files.readString(directory.resolve("moved/front-end.properties"))
+                        .contains("=1234"));
     }
 
     @Test

@@ -152,6 +152,9 @@ public class ConnectOptions {
         }
         final ServedDirectory served = new ServedDirectory(directory());
         final NodeConfiguration node = NodeConfiguration.load(served.nodeFile());
+        Checks.check(
+                node.members().size() > 1 || !served.isStopped(),
+                "'berth serve' is not running in " + directory());
         ClusterTls.use(node.ingress(), node.access().tls());
         key = key == null ? served.operatorKey() : key;
         return Optional.of(ClusterAddress.of(node.ingress(), directory().toString()));

@@ -215,7 +215,7 @@ public final class FrontEndCommand {
             }
             out.printf(
                     "export AWS_ENDPOINT_URL=%s%nexport AWS_ACCESS_KEY_ID=%s%nexport AWS_SECRET_ACCESS_KEY=%s%n",
-                    SetUpCommand.quoted(settings.url()), key.id(), key.secret());
+                    SetUpCommand.quoted(settings.apiUrl()), key.id(), key.secret());
             if (settings.tls().issued() != null) {
                 out.println(
                         "export AWS_CA_BUNDLE="
@@ -259,7 +259,7 @@ public final class FrontEndCommand {
         @Override
         void handle(final Path file, final FrontEndSettings settings) {
             out.println(
-                    settings.url()
+                    settings.apiUrl()
                             + '/'
                             + (settings.requiresAccessKeys() ? "#ticket=" + ticket(settings) : ""));
         }

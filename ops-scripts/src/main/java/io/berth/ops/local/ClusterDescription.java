@@ -198,7 +198,10 @@ public record ClusterDescription(
                     AllowedUsers.checked(properties.getProperty("allowed.users", "")));
         } catch (final IOException ex) {
             throw new UserError(
-                    "no local cluster in " + directory + " (no " + FILE + " there)", ex);
+                    ServedDirectory.isIn(directory)
+                            ? directory + " belongs to 'berth serve', which stops on SIGTERM"
+                            : "no local cluster in " + directory + " (no " + FILE + " there)",
+                    ex);
         } catch (final IllegalArgumentException ex) {
             throw new UserError(file + " is damaged: " + ex.getMessage(), ex);
         }

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.authority.MasterKey;
 import io.berth.authority.MasterKeyFile;
+import io.berth.client.WorkerInfo;
 import io.berth.code.FileTrees;
-import io.berth.config.LocalUsers;
 import io.berth.errors.UserError;
 import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKeys;
@@ -100,6 +100,9 @@ public final class ServedDirectory {
 
     /** Creates the directory, and keeps other processes out until the result is closed. */
     public FileChannel lock() throws IOException {
+        if (Files.isRegularFile(directory)) {
+            throw new UserError("--dir: " + directory + " is not a directory");
+        }
         if (!isIn(directory)
                 && !Files.exists(directory.resolve("pid"))
                 && FileTrees.list(directory).stream()
@@ -124,6 +127,18 @@ public final class ServedDirectory {
         }
         pid.truncate(0).write(US_ASCII.encode(ProcessHandle.current().pid() + "\n"));
         return pid;
+    }
+
+    /** Returns whether the process has stopped in order, which empties the file of its ID. */
+    public boolean isStopped() {
+        return directory.resolve("pid").toFile().length() == 0;
+    }
+
+    /** Returns whether this is the directory's worker, as it ran at another address. */
+    public boolean isFormerWorker(final WorkerInfo worker) {
+        return worker.name().equals(WORKER)
+                && !worker.endpoint()
+                        .equals(new HostSettings(workerFile()).stored(WORKER_ENDPOINT));
     }
 
     /** Returns whether other hosts can reach the node. */
@@ -248,7 +263,17 @@ public final class ServedDirectory {
             final String site)
             throws IOException {
         final HostSettings front = settings(frontEndFile(), isLinked);
-        final String former = front.stored(HttpAddress.KEY);
+        final Path accessKeys = directory.resolve(AccessKeys.FILE_NAME);
+        final String formerKey = front.stored(FrontEndSettings.KEY);
+        // A directory that was moved or copied must not use the keys of the original.
+        if (formerKey != null
+                && Path.of(formerKey)
+                        .getParent()
+                        .resolveSibling(AccessKeys.FILE_NAME)
+                        .toString()
+                        .equals(front.stored(FrontEndSettings.ACCESS_KEYS))) {
+            front.set(FrontEndSettings.ACCESS_KEYS, accessKeys, null);
+        }
         front.set(INGRESS, MemberEndpoints.ingressEndpoints(members), null);
         front.set(HttpAddress.KEY, listen, null);
         front.set(FrontEndSettings.KEY, key(FRONT_END), null);
@@ -259,17 +284,10 @@ public final class ServedDirectory {
         front.set("berth.warm.up.calls", null, 0);
         if (isLinked) {
             front.set(FrontEndSettings.ACCESS, null, "cluster");
-        } else if (!listen.isLoopback()) {
-            front.set(
-                    FrontEndSettings.ACCESS_KEYS,
-                    AccessKeys.loadOrMake(directory.resolve(AccessKeys.FILE_NAME)).file(),
-                    null);
+        } else if (!listen.isLoopback() && !front.has(FrontEndSettings.ACCESS_KEYS)) {
+            front.set(FrontEndSettings.ACCESS_KEYS, AccessKeys.loadOrMake(accessKeys).file(), null);
         }
-        if (!listen.isLoopback()) {
-            front.set(FrontEndSettings.ALLOWED_USERS, LocalUsers.ALL, null);
-        } else if (former != null && !ClusterTls.isLoopback(former)) {
-            front.set(FrontEndSettings.ALLOWED_USERS, "", null);
-        }
+
         front.write(draft -> {});
     }
 

@@ -5,6 +5,7 @@ import io.berth.config.LocalUsers;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
 import io.berth.front.FrontEndSettings;
+import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeStartException;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.WritingCommand;
@@ -16,6 +17,7 @@ import io.berth.ops.setup.SetUpCommand;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -69,18 +71,35 @@ public final class ServeCommand extends WritingCommand {
         final String host = address == null ? null : ownHost();
         final PoolFile file = PoolChange.read(path);
         final ServedDirectory home = new ServedDirectory(directory);
+        final CompletableFuture<ServedFile> applied = new CompletableFuture<>();
+        // Before the process ID is published, because SIGHUP would otherwise end the process.
+        Hangup.onSignal(() -> applied.thenAccept(ServedFile::reload), output::tell);
         try (FileChannel lock = home.lock()) {
             home.requirePool(file.spec().title());
             home.layOut(listener, host, file.spec().tenant() + '/' + file.spec().site());
             if (!home.hasAddress()) {
-                // Without TLS, only the kernel can keep other users from the node's ports.
-                System.getProperties().putIfAbsent(LocalUsers.PROPERTY, "");
+                keepOutOtherUsers(home, listener);
             }
-            new ServedProcess(home, new ServedFile(home, file, output), output).runAndExit();
+            new ServedProcess(
+                            home,
+                            new ServedFile(home, file, output),
+                            output,
+                            applied,
+                            () -> lock.truncate(0))
+                    .runAndExit();
         } catch (final IOException ex) {
             throw new UserError("cannot use " + directory + ": " + Errors.reason(ex), ex);
         } catch (final IllegalArgumentException | ConfigurationException | NodeStartException ex) {
             throw new UserError(Errors.reason(ex), ex);
+        }
+    }
+
+    /** Without TLS, only the kernel can keep other users from the node's ports. */
+    private static void keepOutOtherUsers(final ServedDirectory home, final HostAddress listener) {
+        if (listener.isLoopback()) {
+            System.getProperties().putIfAbsent(LocalUsers.PROPERTY, "");
+        } else {
+            LocalUsers.restrictEmbedded(NodeConfiguration.load(home.nodeFile()).self().ingress());
         }
     }
 

@@ -60,6 +60,14 @@ final class ServedFile {
                                     : KeyOrder.rotate(grant.name(), grant.key()));
                 }
             }
+            // The cluster would wait 30 s for that process, but this one holds the directory's
+            // lock.
+            cell.listWorkers().stream()
+                    .filter(
+                            worker ->
+                                    home.isFormerWorker(worker)
+                                            && worker.state() == WorkerState.DISCONNECTED)
+                    .forEach(worker -> cell.ask(admin -> admin.forgetWorker(worker.name())));
             home.assignHosts(first.spec().tenant(), first.spec().hosts());
             onAuthorised.run();
             // A server that no worker can check at once waits a second for the next attempt.

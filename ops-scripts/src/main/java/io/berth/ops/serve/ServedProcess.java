@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.agrona.CloseHelper;
 
 /**
  * Runs the roles of {@code berth serve}. The node starts first, and the front end listens only once
@@ -49,7 +50,8 @@ final class ServedProcess implements Companion {
     private final CompletableFuture<Void> nodeStart = new CompletableFuture<>();
     private final CompletableFuture<Integer> nodeEnd = new CompletableFuture<>();
     private final CompletableFuture<Void> authorised = new CompletableFuture<>();
-    private final CompletableFuture<Void> applied = new CompletableFuture<>();
+    private final CompletableFuture<ServedFile> applied;
+    private final AutoCloseable pid;
     private final CompletableFuture<Integer> failure = new CompletableFuture<>();
     private final LocalWorker link = new LocalWorker(this::onLoop);
     private EventLoopGroup loops;
@@ -57,8 +59,19 @@ final class ServedProcess implements Companion {
     private volatile FrontEndRun frontEnd;
     private volatile boolean isStopping;
     private volatile boolean hasWorker;
+    private volatile boolean hasStopped;
 
-    ServedProcess(final ServedDirectory home, final ServedFile pool, final Output output) {
+    /**
+     * Completes {@code applied} once the pool matches its file, and closes {@code pid} at the end.
+     */
+    ServedProcess(
+            final ServedDirectory home,
+            final ServedFile pool,
+            final Output output,
+            final CompletableFuture<ServedFile> applied,
+            final AutoCloseable pid) {
+        this.applied = applied;
+        this.pid = pid;
         this.home = home;
         this.pool = pool;
         err = output.err();
@@ -70,7 +83,7 @@ final class ServedProcess implements Companion {
     void runAndExit() {
         BerthWorker.prepareProcess();
         BerthFrontEnd.prepareProcess();
-        Hangup.onSignal(() -> applied.thenRun(pool::reload), log);
+
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(this::stopNodeIfAlone, "berth-serve-shutdown"));
         BackgroundThread.daemon("berth-node", this::runNode).start();
@@ -87,7 +100,9 @@ final class ServedProcess implements Companion {
             log.accept(Errors.reason(ex));
             exitUnlessStopping(ex instanceof UserError ? WRONG_USE : FAILED);
         }
-        applied.complete(null);
+        if (!isStopping) {
+            applied.complete(pool);
+        }
         // The roles end the process, and the caller holds the lock of the directory until then.
         new CompletableFuture<>().join();
     }
@@ -144,9 +159,11 @@ final class ServedProcess implements Companion {
 
     /** Once the worker runs, its own hook stops all roles in their order. */
     private void stopNodeIfAlone() {
-        if (!hasWorker) {
+        if (!hasWorker && !hasStopped) {
             beforeDrain();
             beforeExit();
+            // The worker's hook would wait for a worker that has never registered.
+            Runtime.getRuntime().halt(0);
         }
     }
 
@@ -186,6 +203,8 @@ final class ServedProcess implements Companion {
     public void beforeExit() {
         node.stop();
         nodeEnd.join();
+        CloseHelper.quietClose(pid);
+        hasStopped = true;
         if (failure.isDone()) {
             // The worker's hook would exit with the code of its own orderly stop.
             Runtime.getRuntime().halt(failure.join());

@@ -382,6 +382,13 @@ public record FrontEndSettings(
                 + NetUtil.toSocketAddressString(address.getHostString(), address.getPort());
     }
 
+    /** Like {@link #url}, for the API and the console. */
+    public String apiUrl() {
+        return hosts.apiInsteadOfAddress()
+                .map(name -> (isHttps() ? "https://" : "http://") + name + ':' + address.getPort())
+                .orElseGet(this::url);
+    }
+
     public boolean isHttps() {
         return tlsCertificate != null || tls.issued() != null;
     }

@@ -5,7 +5,7 @@ import io.aeron.CncFileDescriptor;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
-import io.berth.cluster.SnapshotToggle;
+import io.berth.config.SnapshotToggle;
 import io.berth.ops.local.CounterFile;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.NodeView;

@@ -83,6 +83,11 @@ public final class Hosts {
         this.assignments = assignments;
     }
 
+    /** Returns the API's name if a default site has the front end's address. */
+    public Optional<String> apiInsteadOfAddress() {
+        return fallback == null ? Optional.empty() : apiHosts.stream().findFirst();
+    }
+
     /** Returns the custom hosts, or null if there can be none. */
     public HostAssignments assignments() {
         return assignments;

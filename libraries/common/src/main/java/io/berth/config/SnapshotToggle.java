@@ -1,4 +1,4 @@
-package io.berth.cluster;
+package io.berth.config;
 
 /** The counter in a node's counters file through which any process requests a snapshot. */
 public final class SnapshotToggle {
