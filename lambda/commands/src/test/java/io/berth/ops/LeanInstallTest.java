@@ -22,6 +22,7 @@ class LeanInstallTest {
     void shouldListWhatAnOperatorRuns() {
         assertEquals(
                 List.of(
+                        "serve",
                         "run",
                         "deploy",
                         "apps",

@@ -121,10 +121,7 @@ class ServeTest {
         berth("servers list").run().exits(2).has("'berth serve' is not running");
         final Path settings = directory.resolve(".berth/front-end.properties");
         Files.writeString(settings, "berth.front.allowed.users=1234\n", StandardOpenOption.APPEND);
-        berth("front-end add-key --config " + settings)
-                .run()
-                .exits(0)
-                .has("http://berth.localhost:" + port);
+        berth("front-end add-key").run().exits(0).has("http://berth.localhost:" + port);
 
         Files.move(directory.resolve(".berth"), directory.resolve("moved"));
         Files.delete(directory.resolve("log"));

@@ -19,6 +19,7 @@ import io.berth.ops.cli.WritingCommand;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;
 import io.berth.ops.local.LocalFrontEnds;
+import io.berth.ops.local.ServedDirectory;
 import io.berth.ops.network.PortTable.Opening;
 import io.berth.ops.setup.SetUpCommand;
 import io.berth.storage.PrivateFiles;
@@ -182,8 +183,11 @@ public final class FrontEndCommand {
             if (config != null) {
                 return config;
             }
+            final Path home = directory == null ? Path.of(".berth") : directory;
             final Path local =
-                    LocalFrontEnds.settingsIn(directory == null ? Path.of(".berth") : directory);
+                    ServedDirectory.isIn(home)
+                            ? new ServedDirectory(home).frontEndFile()
+                            : LocalFrontEnds.settingsIn(home);
             return directory != null || Files.exists(local)
                     ? local
                     : Path.of("/etc/berth/front-end.properties");

@@ -77,6 +77,7 @@ public final class ServeCommand extends WritingCommand {
         try (FileChannel lock = home.lock()) {
             home.requirePool(file.spec().title());
             home.layOut(listener, host, file.spec().tenant() + '/' + file.spec().site());
+            home.assignHosts(file.spec().tenant(), file.spec().hosts());
             if (!home.hasAddress()) {
                 keepOutOtherUsers(home, listener);
             }

@@ -68,7 +68,7 @@ final class ServedFile {
                                     home.isFormerWorker(worker)
                                             && worker.state() == WorkerState.DISCONNECTED)
                     .forEach(worker -> cell.ask(admin -> admin.forgetWorker(worker.name())));
-            home.assignHosts(first.spec().tenant(), first.spec().hosts());
+
             onAuthorised.run();
             // A server that no worker can check at once waits a second for the next attempt.
             Await.until(
