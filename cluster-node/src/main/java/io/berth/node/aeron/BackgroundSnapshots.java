@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Takes snapshots while the cluster goes on deciding. On request the leader appends an entry, at
+ * Takes snapshots while the cluster keeps deciding. On request the leader appends an entry, at
  * which each node's service copies its state. Another thread records the copy. Only then is the
  * snapshot added to the node's list of recordings, so an incomplete one is never used. Runs on the
  * consensus module's thread, which owns that list.

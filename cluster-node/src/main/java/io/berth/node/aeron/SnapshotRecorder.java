@@ -37,8 +37,8 @@ import org.agrona.concurrent.status.CountersReader;
 /**
  * Records a copy of the state in the node's archive, as the two recordings that Aeron would write:
  * the service's and the consensus module's. The second follows from the open sessions. It needs no
- * timers, because each term sets them anew, and no pending messages, because the service sends none
- * to the log. Serves one snapshot, on one thread.
+ * timers, because each term sets them again, and no pending messages, because the service sends
+ * none to the log. Serves one snapshot, on one thread.
  */
 final class SnapshotRecorder implements AutoCloseable {
     private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(30);

@@ -92,7 +92,7 @@ public final class LinkListener implements AutoCloseable {
                 begin(accepted, isAdmitted.getNow(false), thread);
                 return;
             }
-            // One look-up serves all connections that arrive meanwhile, if this thread goes on.
+            // This thread does not wait, so connections that arrive meanwhile share one look-up.
             undecided++;
             isAdmitted.thenAccept(
                     admits ->
