@@ -83,7 +83,7 @@ final class Lease {
 
     /** Whether a pulse is due: no response for 1/3 of the lease, and nothing sent for 1/6. */
     boolean wantsPulse(final long nowNs) {
-        return nowNs - answeredSendNs >= durationNs / 3 && nowNs - lastSendNs >= durationNs / 6;
+        return nowNs - answeredSendNs >= pulseIntervalNs() && nowNs - lastSendNs >= durationNs / 6;
     }
 
     /** Whether a message that was sent within this time has been answered. */
@@ -100,7 +100,11 @@ final class Lease {
      *     no attention; 0 or less if it may be due now.
      */
     long untilPulseNs(final long nowNs) {
-        return held ? answeredSendNs + durationNs / 3 - nowNs : 0;
+        return held ? answeredSendNs + pulseIntervalNs() - nowNs : 0;
+    }
+
+    long pulseIntervalNs() {
+        return durationNs / 3;
     }
 
     long answeredSendNs() {

@@ -72,9 +72,21 @@ final class Registration {
         return state == RegistrationState.REGISTERED && lease.isAnsweredWithin(nowNs, HEARD_NS);
     }
 
+    /** Like {@link #hearsLeader}, but also true while the next pulse is not yet due. */
+    boolean expectsLeader(final long nowNs) {
+        return hearsLeader(nowNs)
+                || state == RegistrationState.REGISTERED
+                        && lease.isAnsweredWithin(nowNs, lease.pulseIntervalNs());
+    }
+
     /** Seeks another session if the leader has not responded for too long. */
     void watchSession(final long nowNs) {
-        if (lease.isForsaken(nowNs) || nowNs - lease.answeredSendNs() >= settings.unansweredNs()) {
+        // With a long berth.cell.lease, an idle worker itself is silent for many seconds.
+        final long limitNs =
+                Math.max(
+                        settings.unansweredNs(),
+                        lease.pulseIntervalNs() + settings.unansweredNs() / 2);
+        if (lease.isForsaken(nowNs) || nowNs - lease.answeredSendNs() >= limitNs) {
             watch.onSilence(nowNs);
         }
     }

@@ -47,7 +47,7 @@ final class Replacements {
     /** Sends the requests that are due, and returns whether the worker should continue to serve. */
     boolean poll(final long nowNs) {
         if (!registration.isLevelKnown()
-                || !registration.hearsLeader(nowNs)
+                || !registration.expectsLeader(nowNs)
                 || nowNs - beginNs >= Math.min(LONGEST_WAIT_NS, registration.settings.drainNs())) {
             return false;
         }

@@ -173,6 +173,23 @@ class WorkerDrainTest {
         assertTrue(worker.protocol.isDraining());
     }
 
+    @Test
+    void shouldWaitForReplacementsBetweenPulsesThatAreFarApart() {
+        final WorkerFixture worker = new WorkerFixture();
+        worker.leaseNs = 30_000 * WorkerFixture.MS;
+        WorkerFixture.register(worker).sandbox(1);
+        worker.ackAll();
+        worker.after(2_000);
+        worker.run(1, 10);
+        worker.ended(1, 10);
+        worker.run(1, 11);
+
+        worker.protocol.drain(worker.nowNs);
+        worker.after(1);
+
+        assertFalse(worker.protocol.isDraining());
+    }
+
     private static WorkerFixture stoppedWithTraffic() {
         final WorkerFixture worker = WorkerFixture.registered().sandbox(2).sandbox(1);
         for (int token = 10; token < 12; token++) {

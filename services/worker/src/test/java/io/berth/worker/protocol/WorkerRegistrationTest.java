@@ -341,6 +341,20 @@ class WorkerRegistrationTest {
     }
 
     @Test
+    void shouldKeepAnIdleSessionWhosePulsesAreFarApart() {
+        final WorkerFixture worker = new WorkerFixture();
+        worker.leaseNs = 30_000 * MS;
+        WorkerFixture.register(worker);
+        for (int i = 0; i < 125; i++) {
+            worker.after(100);
+        }
+        assertEquals("pulse", worker.lastNumbered().what());
+        assertEquals(0, worker.reconnects, "the first pulse is only 2.5 s old");
+        worker.after(600);
+        assertEquals(1, worker.reconnects);
+    }
+
+    @Test
     void shouldTryTheSessionItHasAfterItStoodStillPastItsLease() {
         final WorkerFixture worker = WorkerFixture.registered();
         worker.after(3_500);
