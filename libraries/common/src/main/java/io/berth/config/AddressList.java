@@ -4,11 +4,15 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** IP addresses and networks, such as {@code 10.0.0.7, 10.0.5.0/24}. Immutable. */
 public final class AddressList {
     public static final AddressList EMPTY = new AddressList(List.of());
+
+    private static final String OCTET = "(25[0-5]|2[0-4]\\d|[01]?\\d?\\d)";
+    private static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
 
     private final List<Network> networks;
 
@@ -56,12 +60,12 @@ public final class AddressList {
 
     /** Returns the address that an IP literal or {@code localhost} stands for, or else null. */
     public static InetAddress literal(final String host) {
-        final String octet = "(25[0-5]|2[0-4]\\d|[01]?\\d?\\d)";
+
         try {
             if (host.equals("localhost")) {
                 return InetAddress.getLoopbackAddress();
             }
-            if (host.matches(octet + "(\\." + octet + "){3}")) {
+            if (IPV4.matcher(host).matches()) {
                 return InetAddress.getByName(host);
             }
             // The brackets keep the JDK from taking a malformed address for a name.
