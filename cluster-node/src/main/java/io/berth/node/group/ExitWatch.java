@@ -1,6 +1,7 @@
 package io.berth.node.group;
 
 import io.berth.concurrent.BackgroundThread;
+import io.berth.node.group.ExitRule.End;
 import io.berth.node.member.MemberEndpoints;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -13,9 +14,8 @@ import org.agrona.CloseHelper;
 
 /**
  * Notices at once that another member's process has ended. It keeps a silent connection to that
- * member's control port, which is open for as long as the member runs, with or without links. The
- * member's kernel closes that connection, and refuses the next. A frozen process or a lost packet
- * does neither, and after a mere reset the next connection succeeds.
+ * member's control port, which is open for as long as the member runs, with or without links.
+ * {@link ExitRule} judges how the connections end.
  */
 final class ExitWatch implements AutoCloseable {
     private static final int CONNECT_MS = 1_000;
@@ -23,23 +23,10 @@ final class ExitWatch implements AutoCloseable {
     /** Longer than the member keeps a silent connection, so that only a lost one times out. */
     private static final int SILENCE_MS = 15_000;
 
-    private static final long PAUSE_MS = 250;
-
-    /** The kernel may close the port last, and accept connections until then. */
-    private static final int QUICK_ATTEMPTS = 3;
-
-    private static final long BRIEF_NS = TimeUnit.MILLISECONDS.toNanos(100);
-
     private final Supplier<String> address;
     private final Runnable onExit;
     private final BackgroundThread thread = new BackgroundThread("berth-exit-watch", 0, this::run);
     private volatile Socket socket;
-
-    private enum End {
-        CLOSED,
-        REFUSED,
-        UNKNOWN
-    }
 
     /** Starts to watch the port that {@code address} names for each connection. */
     ExitWatch(final Supplier<String> address, final Runnable onExit) {
@@ -49,19 +36,15 @@ final class ExitWatch implements AutoCloseable {
     }
 
     private void run() {
-        int attempts = 0;
+        final ExitRule rule = new ExitRule();
         do {
             final long beganNs = System.nanoTime();
             final End end = hold();
-            if (end == End.REFUSED && attempts > 0) {
+            final long heldMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNs);
+            if (rule.onEnd(end, socket.isConnected() ? heldMs : -1)) {
                 onExit.run();
             }
-            // A port that closes every connection at once gets only a few before each pause.
-            final boolean isNews =
-                    socket.isConnected()
-                            && (attempts == 0 || System.nanoTime() - beganNs > BRIEF_NS);
-            attempts = end != End.CLOSED ? 0 : isNews ? QUICK_ATTEMPTS : Math.max(0, attempts - 1);
-        } while (!thread.pause(attempts > 0 ? 0 : PAUSE_MS));
+        } while (!thread.pause(rule.pauseMs()));
     }
 
     private End hold() {

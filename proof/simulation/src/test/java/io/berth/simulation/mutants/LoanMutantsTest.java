@@ -1,10 +1,6 @@
 package io.berth.simulation.mutants;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.berth.simulation.LoanSimulation;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,19 +31,7 @@ class LoanMutantsTest {
             final String check, final String file, final String original, final String replacement)
             throws Exception {
         final Path source = (file.startsWith("loans/") ? CLIENT : HEART).resolve(file + ".java");
-        final Mutant mutant = new Mutant(file, "76", source, original, replacement, check, null);
-        final Method run =
-                new MutantClassLoader(COMPILER.compile(mutant), getClass().getClassLoader())
-                        .loadClass(LoanSimulation.class.getName())
-                        .getMethod("run", long.class);
-        String finding = "nothing";
-        for (long seed = 1; seed <= SEEDS && !finding.contains(check); seed++) {
-            try {
-                run.invoke(null, seed);
-            } catch (final InvocationTargetException failure) {
-                finding = failure.getCause().getCause().toString();
-            }
-        }
-        assertTrue(finding.contains(check), mutant + " led to " + finding);
+        new Mutant(file, "76", source, original, replacement, check, null)
+                .requireCaught(COMPILER, LoanSimulation.class, SEEDS);
     }
 }

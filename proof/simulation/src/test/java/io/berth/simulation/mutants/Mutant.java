@@ -1,6 +1,11 @@
 package io.berth.simulation.mutants;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
@@ -91,6 +96,25 @@ record Mutant(
     /** Whether the check that is meant has found it. */
     boolean isMeant(final Finding finding) {
         return finding.isByChecker() && Pattern.compile(caughtBy).matcher(finding.text()).find();
+    }
+
+    /** Calls the simulation's static {@code run(seed)} until the check that is meant fails. */
+    void requireCaught(final MutantCompiler compiler, final Class<?> simulation, final int seeds)
+            throws Exception {
+        final Method run =
+                new MutantClassLoader(compiler.compile(this), getClass().getClassLoader())
+                        .loadClass(simulation.getName())
+                        .getMethod("run", long.class);
+        String finding = "nothing";
+        for (long seed = 1; seed <= seeds && !finding.contains(caughtBy); seed++) {
+            try {
+                run.invoke(null, seed);
+            } catch (final InvocationTargetException failure) {
+                final Throwable thrown = failure.getCause();
+                finding = Objects.requireNonNullElse(thrown.getCause(), thrown).toString();
+            }
+        }
+        assertTrue(finding.contains(caughtBy), this + " led to " + finding);
     }
 
     /** Name of the class that is mutated, without its package. */
