@@ -21,9 +21,12 @@ import io.aeron.protocol.SetupFlyweight;
 import io.berth.config.LocalUsers;
 import io.berth.link.DatagramLinks;
 import io.berth.link.LinkedPort;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -170,15 +173,15 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
 
     private final class Guarded implements SenderCheck.Endpoint {
         @Override
-        public void challenge(final SenderCheck.Opening opening, final long number) {
-            sendRttMeasurement(
-                    opening.transportIndex(),
-                    opening.source(),
-                    opening.frame().sessionId(),
-                    opening.frame().streamId(),
-                    number,
-                    0,
-                    true);
+        public Consumer<ByteBuffer> senderTo(final SenderCheck.Opening opening) {
+            final DatagramChannel channel = channelOf(opening.transportIndex());
+            return datagram -> {
+                try {
+                    channel.send(datagram, opening.source());
+                } catch (final IOException closed) {
+                    // A sender that gets no response repeats its frame.
+                }
+            };
         }
 
         @Override
@@ -376,18 +379,19 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
                 clock.nanoTime());
     }
 
+    private DatagramChannel channelOf(final int transportIndex) {
+        return hasDestinationControl()
+                ? destination(transportIndex).receiveDatagramChannel()
+                : receiveDatagramChannel;
+    }
+
     private void onRoundTrip(
             final RttMeasurementFlyweight header,
             final UnsafeBuffer buffer,
             final int length,
             final InetSocketAddress source,
             final int transportIndex) {
-        PathProbe.echo(
-                buffer.byteBuffer(),
-                hasDestinationControl()
-                        ? destination(transportIndex).receiveDatagramChannel()
-                        : receiveDatagramChannel,
-                source);
+        PathProbe.echo(buffer.byteBuffer(), channelOf(transportIndex), source);
         super.onRttMeasurement(header, buffer, length, source, transportIndex);
     }
 

@@ -11,8 +11,10 @@ import io.aeron.protocol.SetupFlyweight;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class SenderCheckTest implements SenderCheck.Endpoint {
@@ -22,12 +24,12 @@ class SenderCheckTest implements SenderCheck.Endpoint {
     private final SenderCheck check =
             new SenderCheck(
                     source -> CompletableFuture.completedFuture(OWNER.equals(source)), this);
-    private final List<Long> challenges = new ArrayList<>();
+    private final List<RttMeasurementFlyweight> challenges = new ArrayList<>();
     private final List<Integer> opened = new ArrayList<>();
 
     @Override
-    public void challenge(final SenderCheck.Opening opening, final long number) {
-        challenges.add(number);
+    public Consumer<ByteBuffer> senderTo(final SenderCheck.Opening opening) {
+        return datagram -> challenges.add(new RttMeasurementFlyweight(datagram));
     }
 
     @Override
@@ -39,36 +41,59 @@ class SenderCheckTest implements SenderCheck.Endpoint {
     void shouldIgnoreTheStreamOfAnotherUser() {
         assertFalse(check.passes(setup(7), STRANGER, 0));
 
-        assertFalse(check.passes(response(challenges.get(0)), STRANGER, 0));
-
-        assertEquals(List.of(), opened);
+        assertEquals(List.of(), challenges);
     }
 
     @Test
-    void shouldChallengeManyStreamsWhileTheirOwnersAreLookedUp() {
+    void shouldChallengeEachStreamOnceHoweverLongItsOwnerIsLookedUp() {
         final CompletableFuture<Boolean> lookUp = new CompletableFuture<>();
         final SenderCheck slow = new SenderCheck(source -> lookUp, this);
-        for (int session = 0; session < 250; session++) {
-            slow.passes(setup(session), OWNER, 0);
+        for (int frame = 0; frame < 250 * 20; frame++) {
+            slow.passes(setup(frame % 250), OWNER, 0);
         }
-
-        List.copyOf(challenges).forEach(number -> slow.passes(response(number), OWNER, 0));
-        assertEquals(List.of(), opened);
+        assertEquals(List.of(), challenges);
 
         lookUp.complete(true);
-        challenges.subList(250, 500).forEach(number -> slow.passes(response(number), OWNER, 0));
+        challenges.forEach(challenge -> slow.passes(challenge, OWNER, 0));
+
+        assertEquals(250, challenges.size());
+        assertEquals(250, opened.size());
+    }
+
+    @Test
+    void shouldAcceptAResponseThatManyRepeatedFramesHaveOvertaken() {
+        for (int frame = 0; frame < 250 * 20; frame++) {
+            check.passes(setup(frame % 250), OWNER, 0);
+        }
+
+        challenges.subList(0, 250).forEach(challenge -> check.passes(challenge, OWNER, 0));
 
         assertEquals(250, opened.size());
     }
 
     @Test
+    void shouldNotRepeatTheNumberToALaterOwnerOfThePort() {
+        final Iterator<Boolean> owners = List.of(true, false).iterator();
+        final SenderCheck changing =
+                new SenderCheck(source -> CompletableFuture.completedFuture(owners.next()), this);
+
+        changing.passes(setup(7), OWNER, 0);
+        changing.passes(setup(7), OWNER, 0);
+
+        assertEquals(1, challenges.size());
+    }
+
+    @Test
     void shouldOpenAStreamOnceWhenItsSourceHasReturnedTheNumber() {
         assertFalse(check.passes(setup(7), OWNER, 0));
-        check.passes(response(challenges.get(0) + 1), OWNER, 0);
+        final RttMeasurementFlyweight response = challenges.get(0);
+        final long number = response.echoTimestampNs();
+        check.passes(response, STRANGER, 0);
+        check.passes(response.echoTimestampNs(number + 1), OWNER, 0);
         assertEquals(List.of(), opened);
 
-        check.passes(response(challenges.get(0)), OWNER, 0);
-        check.passes(response(challenges.get(0)), OWNER, 0);
+        check.passes(response.echoTimestampNs(number), OWNER, 0);
+        check.passes(response, OWNER, 0);
 
         assertEquals(List.of(7), opened);
     }
@@ -79,8 +104,8 @@ class SenderCheckTest implements SenderCheck.Endpoint {
             check.passes(setup(session), OWNER, 0);
         }
 
-        check.passes(response(challenges.get(0)), OWNER, 0);
-        check.passes(response(challenges.get(1_999)), OWNER, 0);
+        check.passes(challenges.get(0), OWNER, 0);
+        check.passes(challenges.get(1_999), OWNER, 0);
 
         assertEquals(List.of(1_999), opened);
     }
@@ -96,12 +121,6 @@ class SenderCheckTest implements SenderCheck.Endpoint {
     private static SetupFlyweight setup(final int sessionId) {
         final SetupFlyweight frame = new SetupFlyweight(ByteBuffer.allocate(64));
         frame.sessionId(sessionId).headerType(HeaderFlyweight.HDR_TYPE_SETUP);
-        return frame;
-    }
-
-    private static RttMeasurementFlyweight response(final long number) {
-        final RttMeasurementFlyweight frame = new RttMeasurementFlyweight(ByteBuffer.allocate(64));
-        frame.echoTimestampNs(number).headerType(HeaderFlyweight.HDR_TYPE_RTTM);
         return frame;
     }
 }
