@@ -93,7 +93,7 @@ public final class HostRoutes {
         // All unknown hosts get the same text, so that it reveals no function.
         return GatewayErrors.of(
                 404,
-                "No application or function URL has this host. A public URL has its function's name as a host only after 'berth functions url NAME --add-host'");
+                "No pool, application or function URL has this host. A pool has the hosts that its file lists. A public URL has its function's name as a host only after 'berth functions url NAME --add-host'");
     }
 
     private CompletableFuture<String> tenantOf(final Request head) {
