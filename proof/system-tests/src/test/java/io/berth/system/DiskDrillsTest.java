@@ -16,7 +16,7 @@ class DiskDrillsTest {
     @Test
     @Timeout(300)
     void shouldKeepEveryAcknowledgedChangeThroughAPowerLoss() {
-        assertPasses(PowerLossDrill.of(2), SETTINGS, null);
+        assertPasses(PowerLossDrill.of(4), SETTINGS, null);
     }
 
     @Test

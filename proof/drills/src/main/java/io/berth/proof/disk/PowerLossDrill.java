@@ -6,6 +6,7 @@ import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.Signal;
+import io.berth.proof.disk.SnapshotProgress.Stage;
 import io.berth.proof.front.HttpCaller;
 import io.berth.proof.harness.Drill;
 import io.berth.proof.harness.DrillContext;
@@ -16,10 +17,11 @@ import io.berth.wire.Grant;
 import io.berth.wire.Identity;
 import io.berth.wire.KeyOrder;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -35,6 +37,10 @@ public final class PowerLossDrill {
 
     private static final String CALLED = "called";
     private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(5);
+
+    /** The rounds take turns at the stages of a snapshot, and every fifth ends just after one. */
+    private static final int CYCLE = Stage.values().length + 1;
+
     private static final int KEYS_A_ROUND = 4;
     private static final int CHANGE_PAUSE_MS = 100;
 
@@ -47,7 +53,8 @@ public final class PowerLossDrill {
     private final AtomicInteger calls = new AtomicInteger();
     private volatile boolean hasPower;
     private int lostPages;
-    private int roundsAmidSnapshot;
+    private final Map<Stage, Integer> kills = new EnumMap<>(Stage.class);
+    private final Map<Stage, Integer> powerLosses = new EnumMap<>(Stage.class);
 
     private PowerLossDrill(final DrillContext ctx) {
         this.ctx = ctx;
@@ -92,12 +99,18 @@ public final class PowerLossDrill {
             ctx.step(
                     "round %d: %s lose power",
                     round, peersSurvive ? "the nodes" : "nodes, worker and front end");
-            losePowerUnderLoad(round, peersSurvive);
+            final int turn = round % CYCLE;
+            final Stage stage = turn == 0 ? null : Stage.values()[turn - 1];
+            if (stage != null) {
+                killLeaderAt(stage);
+            }
+            losePowerUnderLoad(round, stage, peersSurvive);
             startAndCheck();
         }
         ctx.check(rounds == 0 || lostPages > 0, "the disks have lost unsynced writes", "none");
         ctx.measured("rounds", rounds);
-        ctx.measured("roundsAmidSnapshot", roundsAmidSnapshot);
+        ctx.measured("killsByStageOfSnapshot", kills.toString());
+        ctx.measured("powerLossesByStageOfSnapshot", powerLosses.toString());
         ctx.measured("functions", functions.size());
         ctx.measured("withdrawnKeys", withdrawnKeys.size());
         ctx.measured("calls", calls.get());
@@ -105,7 +118,19 @@ public final class PowerLossDrill {
         ctx.measured("raisedEpochs", ctx.operator().cellEpoch().raises());
     }
 
-    private void losePowerUnderLoad(final int round, final boolean peersSurvive) {
+    private void killLeaderAt(final Stage stage) {
+        final int leader = ctx.leader().node();
+        final SnapshotProgress progress = awaitStage(leader, stage);
+        ctx.strike(Signal.KILL, cluster.node(leader));
+        ctx.await("the leader to exit", () -> !cluster.node(leader).isRunning());
+        kills.merge(progress.stage(), 1, Integer::sum);
+        ctx.startAgain(leader);
+        ctx.awaitHealthy();
+        ctx.check(ctx.haveOneState(), "all nodes have the same state", cluster.views());
+    }
+
+    private void losePowerUnderLoad(
+            final int round, final Stage stage, final boolean peersSurvive) {
         hasPower = true;
         final int functionsBefore = functions.size();
         final int keysBefore = withdrawnKeys.size();
@@ -119,15 +144,22 @@ public final class PowerLossDrill {
             ctx.await(
                     "changes to be acknowledged",
                     () -> functions.size() > functionsBefore && withdrawnKeys.size() > keysBefore);
-            awaitMoment();
+            final int leader = ctx.leader().node();
             final List<LocalProcess> victims =
                     peersSurvive ? cluster.nodes() : cluster.processes().toList();
             victims.forEach(LocalProcess::keepDown);
+            final SnapshotProgress progress =
+                    awaitStage(leader, stage == null ? Stage.LISTED : stage);
+            if (stage == null) {
+                ctx.pass(Duration.ofMillis(random.nextInt(400)));
+            }
+            cluster.node(leader).signal(Signal.KILL);
             victims.forEach(victim -> victim.signal(Signal.KILL));
             ctx.await(
                     "the processes to exit",
                     () -> victims.stream().noneMatch(LocalProcess::isRunning));
             hasPower = false;
+            powerLosses.merge(progress.stage(), 1, Integer::sum);
             for (final VolatileDisk disk : disks) {
                 lostPages += disk.losePower(random, random.nextInt(3) * 0.35);
             }
@@ -140,20 +172,16 @@ public final class PowerLossDrill {
         ctx.await("the callers to give up", () -> users.stream().noneMatch(Thread::isAlive));
     }
 
-    /** Two rounds in three end at a random stage of a snapshot, or shortly after it. */
-    private void awaitMoment() {
-        if (random.nextInt(3) == 0) {
-            ctx.pass(Duration.ofMillis(random.nextInt(400)));
-            return;
-        }
-        final Path leader = cluster.node(ctx.leader().node()).aeronDirectory();
-        final long fromNs = System.nanoTime();
+    /** Begins a snapshot, and returns when the leader has reached this stage of it. */
+    private SnapshotProgress awaitStage(final int leader, final Stage stage) {
+        // Recordings that a crash has left without a file would otherwise upset the count.
         ctx.takeSnapshot();
-        final long tookMs = Harness.msSince(fromNs);
-        final long before = NodeOperations.snapshotCount(leader);
-        final boolean isAsked = NodeOperations.requestSnapshot(leader);
-        ctx.pass(Duration.ofMillis(random.nextLong(tookMs / 2 + 1)));
-        roundsAmidSnapshot += isAsked && NodeOperations.snapshotCount(leader) == before ? 1 : 0;
+        final LocalProcess node = cluster.node(leader);
+        final SnapshotProgress progress = new SnapshotProgress(node.directory().resolve("data"));
+        ctx.await(
+                "a snapshot to begin", () -> NodeOperations.requestSnapshot(node.aeronDirectory()));
+        progress.await(stage);
+        return progress;
     }
 
     private void deploy(final int round) {
