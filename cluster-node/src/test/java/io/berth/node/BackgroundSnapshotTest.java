@@ -13,6 +13,7 @@ import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.SnapshotMarkerDecoder;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.berth.cluster.NodeStorage;
 import io.berth.code.FileTrees;
 import io.berth.node.group.GroupHost;
 import io.berth.node.member.NodeOperations;
@@ -139,6 +140,27 @@ class BackgroundSnapshotTest {
                 assertTrue(later.sessionId() > closedSession);
             }
             NodeWithStateMachineTest.awaitEqualDigests(cell, client);
+        }
+    }
+
+    @Test
+    void shouldSkipASnapshotThatWouldFillTheDiskAndTakeALaterOne() throws Exception {
+        start(1);
+        final NodeStorage storage = nodes[0].context().storage();
+        try (TestClient client = connect()) {
+            storage.set(3 << 20, NodeStorage.Level.AMPLE, false);
+            request(0, client);
+            TestCluster.await(
+                    LIMIT_S,
+                    log::toString,
+                    client::poll,
+                    () -> log.toString().contains("only 3 MiB are free"));
+            client.queryStatusUntilAnswered();
+            assertEquals(List.of(), snapshots(0));
+
+            storage.set(1 << 30, NodeStorage.Level.AMPLE, true);
+            request(0, client);
+            awaitSnapshots(1, client);
         }
     }
 
