@@ -104,7 +104,7 @@ final class ServerSeat implements ActiveSandbox {
     void onChecked(final String failure, final boolean hasResponded) {
         check = null;
         idleSinceNs = System.nanoTime();
-        server.onChecked(failure, hasResponded);
+        server.onChecked(this, failure, hasResponded);
         if (call != null) {
             startCall();
         } else if (state == State.LAST) {
@@ -131,7 +131,7 @@ final class ServerSeat implements ActiveSandbox {
             } else {
                 // The function's owner reads this log, and must not learn the address.
                 log.note(null, "a server is not healthy: see 'berth servers list'");
-                notices.startFailed(spec, StartProblem.of(spec, false, reason));
+                notices.serverFailed(spec, StartProblem.of(spec, false, reason));
             }
             log.close();
             return true;

@@ -181,7 +181,7 @@ final class Upstream {
      * @param failure says why the check has failed, or is null if it has passed.
      * @param hasResponded whether the server has ended the check. If not, it may still work on it.
      */
-    void onChecked(final String failure, final boolean hasResponded) {
+    void onChecked(final ServerSeat checker, final String failure, final boolean hasResponded) {
         isChecking = false;
         if (asksPath || !hasHealthPath()) {
             checkEndedNs = System.nanoTime();
@@ -193,6 +193,9 @@ final class Upstream {
         } else if (!isWatched) {
             isHealthy = true;
             isWatched = true;
+            if (!toldReason.isEmpty()) {
+                checker.notices.serverRecovered(checker.spec, url());
+            }
             toldReason = "";
             List.copyOf(seats).forEach(ServerSeat::onHealthy);
         }

@@ -35,7 +35,7 @@ public final class NoticeQueue {
 
     /**
      * @param taker wakes the thread that drains this queue.
-     * @param log receives a line for each failed start.
+     * @param log receives a line for each failed start, and for each server that recovers.
      */
     NoticeQueue(final Runnable taker, final Consumer<String> log) {
         this.taker = taker;
@@ -62,6 +62,21 @@ public final class NoticeQueue {
     /** Reports why a sandbox did not start, even if the sandbox is then reported as stopped. */
     public void problem(final SandboxSpec sandbox, final StartProblem problem) {
         log.accept(sandbox + " did not start: " + problem.text());
+        keep(problem);
+    }
+
+    /** Reports that a seat did not start because of its server, which the problem names. */
+    public void serverFailed(final SandboxSpec seat, final StartProblem problem) {
+        log.accept("warning: " + seat.name() + ": " + problem.text());
+        keep(problem);
+        startFailed(seat);
+    }
+
+    public void serverRecovered(final SandboxSpec seat, final String url) {
+        log.accept(seat.name() + ": server " + url + " is healthy again");
+    }
+
+    private void keep(final StartProblem problem) {
         if (problems.size() < MAX_PROBLEMS) {
             problems.add(problem);
         }

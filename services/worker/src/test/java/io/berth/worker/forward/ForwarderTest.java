@@ -5,6 +5,7 @@ import static io.berth.worker.forward.ScriptedServer.write;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.schemas.protocol.SandboxKind;
@@ -296,6 +297,11 @@ class ForwarderTest {
 
         assertTrue(problem.endsWith("its health check returned status 503"), problem);
         seat("http://127.0.0.1", "/health").started();
+        assertLinesMatch(
+                List.of(
+                        "warning: \\S+: server http://\\S+ is not healthy.*",
+                        "\\S+: server http://\\S+ is healthy again"),
+                driver.log);
     }
 
     @Test
