@@ -42,7 +42,12 @@ public final class SyntheticWorkers {
      */
     private static final int STARTING_AT_ONCE = 12;
 
-    private final ProcessProperties settings;
+    private final int first;
+    private final int count;
+    private final String aeronPrefix;
+    private final String port;
+    private final String ingress;
+    private final String keys;
     private final TlsSettings tls;
 
     private final ProcessLog log = new ProcessLog(System.err, "synthetic fleet");
@@ -51,7 +56,13 @@ public final class SyntheticWorkers {
 
     private SyntheticWorkers(final Path file) {
 
-        settings = ProcessProperties.load(file);
+        final ProcessProperties settings = ProcessProperties.load(file);
+        first = Integer.parseInt(settings.text(FIRST));
+        count = Integer.parseInt(settings.text(COUNT));
+        aeronPrefix = settings.text("berth.aeron.dir");
+        port = settings.text(PORT);
+        ingress = IngressEndpoints.parse(settings.text("berth.cluster.ingress"));
+        keys = settings.text(KEYS);
         tls = TlsSettings.read(settings);
     }
 
@@ -72,8 +83,7 @@ public final class SyntheticWorkers {
 
     private void run() throws InterruptedException {
         ClusterTls.useInProcess(tls);
-        final int first = Integer.parseInt(settings.text(FIRST));
-        final int count = Integer.parseInt(settings.text(COUNT));
+
         for (int next = first; next < first + count && ended.getCount() > 0; next++) {
             final int worker = next;
             starting.acquire();
@@ -84,13 +94,13 @@ public final class SyntheticWorkers {
 
     private void work(final int number) {
         final String name = name(number);
-        final Path aeronDir = Path.of(settings.text("berth.aeron.dir") + "-" + number);
+        final Path aeronDir = Path.of(aeronPrefix + "-" + number);
         final String endpoint =
                 "127.0.%d.%d:%s"
                         .formatted(
                                 1 + number / HOSTS_PER_NETWORK,
                                 1 + number % HOSTS_PER_NETWORK,
-                                settings.text(PORT));
+                                port);
         try (BareWorker worker =
                 new BareWorker(
                         WorkerSettings.defaults(
@@ -99,8 +109,8 @@ public final class SyntheticWorkers {
                                 number % ZONES,
                                 SyntheticFleet.MEMORY_MB,
                                 MAX_SANDBOXES),
-                        IngressEndpoints.parse(settings.text("berth.cluster.ingress")),
-                        Path.of(settings.text(KEYS), name + ".key"),
+                        ingress,
+                        Path.of(keys, name + ".key"),
                         aeronDir,
                         tls,
                         line -> log.accept(name + ": " + line))) {
