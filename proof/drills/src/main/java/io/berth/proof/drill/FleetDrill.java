@@ -64,6 +64,10 @@ public final class FleetDrill {
     private static final long MAX_REST_PERMILLE = 10;
     private static final int MAX_WORKERS_PER_CORE = 250;
     private static final int LONG_LEASE_S = 25;
+    private static final int CROWDED_PAUSE_S = 10;
+
+    /** The handshakes of each caller with every worker would starve the workers of a crowd. */
+    private static final int CALLED_IN_A_CROWD = 20;
 
     /** A start takes four handshakes, of which a small machine must compute both sides. */
     private static final Duration START_OF_A_WORKER = Duration.ofMillis(500);
@@ -96,29 +100,25 @@ public final class FleetDrill {
         ctx.links(true);
         if (isCrowded(workers)) {
             ctx.step(
-                    "left out with more than %d workers for each core: the default lease, the limits on times, the loss of the quorum, and the restart of all nodes",
+                    "left out with more than %d workers for each core: the default lease and timeouts, calls to every worker and their cost, the limits on times, the loss of the quorum, and the restart of all nodes",
                     MAX_WORKERS_PER_CORE);
             ctx.leaveOutTimes();
         }
         final LocalCluster cluster = ctx.start(clusterFor(ctx, workers));
         ctx.setTenant("default", TENANT_CONCURRENCY);
         final SyntheticFleet fleet = new SyntheticFleet(cluster);
-        final Duration window = WINDOW_PER_WORKER.multipliedBy(workers).plusSeconds(2);
-
-        fleet.growTo(Math.min(FEW_WORKERS, workers));
-        awaitActive(ctx, fleet);
-        final FleetLoad ofFew = new FleetLoad(ctx, fleet, workers, FIRST_WARM_UP_ROUNDS);
-        ctx.step("measuring with %d workers", fleet.size());
-        final FleetLoad.Figures few = ofFew.measure(window);
-        ofFew.stop();
+        final FleetLoad.Figures few = isCrowded(workers) ? null : measureFew(ctx, fleet, workers);
 
         final long startNs = System.nanoTime();
         fleet.growTo(workers);
         final Set<Long> before = awaitActive(ctx, fleet);
         ctx.step("%d workers have registered in %d ms", workers, Harness.msSince(startNs));
-        final FleetLoad load = new FleetLoad(ctx, fleet, workers, LINK_ROUNDS);
-        ctx.step("measuring with %d workers", workers);
-        compare(ctx, load.measure(window), few);
+        final FleetLoad load =
+                new FleetLoad(ctx, fleet, few == null ? CALLED_IN_A_CROWD : workers, LINK_ROUNDS);
+        if (few != null) {
+            ctx.step("measuring with %d workers", workers);
+            compare(ctx, load.measure(windowFor(workers)), few);
+        }
 
         ctx.createFunction(Harness.provisioned("default", FUNCTION, 1));
         final List<WarmCalls> callers =
@@ -147,12 +147,27 @@ public final class FleetDrill {
         checkNothingLost(ctx, fleet, before, callers);
     }
 
+    private static FleetLoad.Figures measureFew(
+            final DrillContext ctx, final SyntheticFleet fleet, final int workers) {
+        fleet.growTo(Math.min(FEW_WORKERS, workers));
+        awaitActive(ctx, fleet);
+        final FleetLoad load = new FleetLoad(ctx, fleet, workers, FIRST_WARM_UP_ROUNDS);
+        ctx.step("measuring with %d workers", fleet.size());
+        final FleetLoad.Figures figures = load.measure(windowFor(workers));
+        load.stop();
+        return figures;
+    }
+
+    private static Duration windowFor(final int workers) {
+        return WINDOW_PER_WORKER.multipliedBy(workers).plusSeconds(2);
+    }
+
     /** Returns whether this machine lacks the CPUs to stand in for so many hosts at once. */
     private static boolean isCrowded(final int workers) {
         return workers > MAX_WORKERS_PER_CORE * Runtime.getRuntime().availableProcessors();
     }
 
-    /** Workers that wait for a shared CPU would miss the default lease, and all log in again. */
+    /** Processes that wait for a shared CPU would miss the default lease and timeouts. */
     private static LocalClusterContext clusterFor(final DrillContext ctx, final int workers) {
         final LocalClusterContext cluster =
                 ctx.newCluster()
@@ -162,7 +177,8 @@ public final class FleetDrill {
                         .nodeJvmOption(BOTH_COMPILERS);
         if (isCrowded(workers)) {
             ctx.measured("leaseSeconds", LONG_LEASE_S);
-            cluster.nodeProperty("berth.cell.lease", LONG_LEASE_S + "s")
+            cluster.nodeProperty("berth.bench.pauses", CROWDED_PAUSE_S + "s")
+                    .nodeProperty("berth.cell.lease", LONG_LEASE_S + "s")
                     .nodeProperty("berth.cell.worker.silence", LONG_LEASE_S + "s")
                     .nodeProperty("berth.cell.worker.short.grace", LONG_LEASE_S + 1 + "s");
         }
@@ -211,6 +227,10 @@ public final class FleetDrill {
             final SyntheticFleet fleet,
             final DrillLoad load,
             final List<WarmCalls> callers) {
+        if (isCrowded(fleet.size())) {
+            // A candidate that waits too long for the CPU exits, and expects to be restarted.
+            ctx.supervise();
+        }
         awaitMoreCalls(ctx, callers);
         ctx.awaitHealthy();
         final NodeView leader = ctx.leader();

@@ -1,6 +1,7 @@
 package io.berth.proof.drill;
 
 import io.berth.bench.latency.ThreadTimes;
+import io.berth.client.FunctionSettings;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
 import io.berth.proof.harness.Concurrently;
@@ -27,6 +28,10 @@ final class FleetLoad {
     private static final String FOLLOWERS = "followers";
     private static final String FRONT_END = "front end";
     private static final String WORKERS = "workers";
+
+    /** If only some workers are called, a backlog of logged calls must not spread over all. */
+    private static final int LOGGED_SLOTS = 64;
+
     private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
 
     private static final Duration SETTLING = Duration.ofSeconds(2);
@@ -80,7 +85,12 @@ final class FleetLoad {
                 });
         ctx.step("%d functions are deployed", functionCount);
         final int warmUpCalls = warmUpRounds * functionCount;
-        logged = ctx.loggedLoad(ctx.shape("of" + fleet.size()));
+        logged =
+                ctx.loggedLoad(
+                        ctx.shape("of" + fleet.size()),
+                        functionCount < fleet.size()
+                                ? LOGGED_SLOTS
+                                : FunctionSettings.NONE_RESERVED);
         warm = ctx.own(new WarmCalls(ctx.cluster().frontEnds().url(0), functions, warmUpRounds));
         ctx.await(
                 Harness.LIMIT.multipliedBy(3),

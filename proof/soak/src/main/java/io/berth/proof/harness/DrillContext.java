@@ -170,8 +170,13 @@ public final class DrillContext extends Harness {
 
     /** Starts a load without bookings on a separate function, so that every call needs a leader. */
     public DrillLoad loggedLoad(final LoadShape shape) {
+        return loggedLoad(shape, FunctionSettings.NONE_RESERVED);
+    }
+
+    /** Like {@link #loggedLoad(LoadShape)}, for a function with reserved concurrency. */
+    public DrillLoad loggedLoad(final LoadShape shape, final long reserved) {
         final String function = shape.function() + "-logged";
-        createFunction(function, TIMEOUT);
+        createFunction(function, TIMEOUT, reserved);
         return load(shape.withFunction(function).withoutBookings());
     }
 
