@@ -16,7 +16,7 @@ class DiskDrillsTest {
     @Test
     @Timeout(300)
     void shouldKeepEveryAcknowledgedChangeThroughAPowerLoss() {
-        assertPasses(PowerLossDrill.of(4), SETTINGS, null);
+        assertPasses(PowerLossDrill.of(5), SETTINGS, null);
     }
 
     @Test

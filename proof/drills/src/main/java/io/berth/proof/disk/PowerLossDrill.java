@@ -38,8 +38,8 @@ public final class PowerLossDrill {
     private static final String CALLED = "called";
     private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(5);
 
-    /** The rounds take turns at the stages of a snapshot, and every fifth ends just after one. */
-    private static final int CYCLE = Stage.values().length + 1;
+    /** A third of the rounds take no snapshot, whose sync could hide a missing sync of a change. */
+    private static final int CYCLE = Stage.values().length + 2;
 
     private static final int KEYS_A_ROUND = 4;
     private static final int CHANGE_PAUSE_MS = 100;
@@ -95,12 +95,12 @@ public final class PowerLossDrill {
                 .forEach(node -> disks.add(new VolatileDisk(node.directory().resolve("data"))));
         startAndCheck();
         for (int round = 1; round <= rounds; round++) {
-            final boolean peersSurvive = round % 2 == 0;
+            final boolean peersSurvive = (round + (round - 1) / CYCLE) % 2 == 0;
             ctx.step(
                     "round %d: %s lose power",
                     round, peersSurvive ? "the nodes" : "nodes, worker and front end");
-            final int turn = round % CYCLE;
-            final Stage stage = turn == 0 ? null : Stage.values()[turn - 1];
+            final int turn = (round - 1) % CYCLE;
+            final Stage stage = turn == 0 || turn == CYCLE - 1 ? null : Stage.values()[turn - 1];
             if (stage != null) {
                 killLeaderAt(stage);
             }
@@ -148,8 +148,7 @@ public final class PowerLossDrill {
             final List<LocalProcess> victims =
                     peersSurvive ? cluster.nodes() : cluster.processes().toList();
             victims.forEach(LocalProcess::keepDown);
-            final SnapshotProgress progress =
-                    awaitStage(leader, stage == null ? Stage.LISTED : stage);
+            final SnapshotProgress progress = stage == null ? null : awaitStage(leader, stage);
             if (stage == null) {
                 ctx.pass(Duration.ofMillis(random.nextInt(400)));
             }
@@ -159,7 +158,9 @@ public final class PowerLossDrill {
                     "the processes to exit",
                     () -> victims.stream().noneMatch(LocalProcess::isRunning));
             hasPower = false;
-            powerLosses.merge(progress.stage(), 1, Integer::sum);
+            if (progress != null) {
+                powerLosses.merge(progress.stage(), 1, Integer::sum);
+            }
             for (final VolatileDisk disk : disks) {
                 lostPages += disk.losePower(random, random.nextInt(3) * 0.35);
             }
