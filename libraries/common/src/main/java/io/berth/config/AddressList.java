@@ -60,7 +60,6 @@ public final class AddressList {
 
     /** Returns the address that an IP literal or {@code localhost} stands for, or else null. */
     public static InetAddress literal(final String host) {
-
         try {
             if (host.equals("localhost")) {
                 return InetAddress.getLoopbackAddress();

@@ -73,7 +73,6 @@ final class SenderCheck {
 
     private void hold(
             final UnsafeBuffer datagram, final InetSocketAddress source, final int transportIndex) {
-
         final SetupFlyweight frame = new SetupFlyweight();
         frame.wrap(new byte[SetupFlyweight.HEADER_LENGTH]);
         frame.putBytes(0, datagram, 0, SetupFlyweight.HEADER_LENGTH);
@@ -88,7 +87,8 @@ final class SenderCheck {
             waiting.remove(waiting.keySet().iterator().next());
         }
 
-        // The number stays, because a busy sender responds late. The port may have a new owner.
+        // Keep the number, because a busy sender responds late. Look the owner up again, because
+        // another user may have taken the port.
         final Held held =
                 new Held(
                         opening,
